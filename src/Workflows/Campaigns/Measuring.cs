@@ -16,22 +16,23 @@ internal static class Measuring
     {
         var before = @case.Parent?.Progress;
         var done = campaign.Done is { } condition ? Holds(condition) : @case.Status == CaseStatus.Finished;
-        ImmutableArray<MilestoneDay> days = [.. campaign.Milestones.Select(milestone => !Campaign.IsOf(milestone.Of, @case.Procedure) || milestone.Reached.Any(IsSecret) || milestone.Due?.References.Any(reference => IsSecret(reference.Name)) == true || milestone.When is { } when && !Holds(when) || milestone.Unless is { } unless && Holds(unless) ? default : Of(milestone, @case, values))];
+        ImmutableArray<MilestoneDay> days = [.. campaign.Milestones.Select(milestone => !Campaign.IsOf(milestone.Of, @case.Procedure) || !secret.IsEmpty && (milestone.Reached.Any(IsSecret) || Tells(milestone.Due?.References ?? [])) || milestone.When is { } when && !Holds(when) || milestone.Unless is { } unless && Holds(unless) ? default : Of(milestone, @case, values))];
         return new SubCaseProgress(
             days.All(day => day == default) ? [] : days,
             done ? before?.Done ?? @case.ClosedAt?.Day ?? @case.EventDate : null,
             campaign.Results.IsEmpty ? @case.Outcome : campaign.Results.FirstOrDefault(result => Campaign.IsOf(result.Of, @case.Procedure) && Holds(result.When)) is { } result ? ResultKey.Of(result.Id, Group()) : null)
         {
-            Structure = done ? StructureMark.Of(campaign.Structure, Holds, people => people.References.Any(reference => IsSecret(reference.Name)) ? 0 : people.Of(values).Whole ?? 0) : 0,
+            Structure = done ? StructureMark.Of(campaign.Structure, Holds, people => Tells(people.References) ? 0 : people.Of(values).Whole ?? 0) : 0,
             UndoneBy = done ? null : before?.Done is null ? before?.UndoneBy : completed is { } step && !IsSecret(step) ? step : null,
             Shown = campaign is { Table: null, Told.IsEmpty: true } ? null
                 : Shown([.. (campaign.Table?.Columns ?? []).Where(column => !column.IsOfRegister), .. campaign.Told], path => IsSecret(path) ? Value.Empty : values.At(path)),
         };
 
-        string? Group() => campaign.Group is { } group && !group.References.Any(reference => IsSecret(reference.Name)) ? group.Of(values).Print() : null;
+        string? Group() => campaign.Group is { } group && !Tells(group.References) ? group.Of(values).Print() : null;
 
         bool IsSecret(string path) => !secret.IsEmpty && secret.Contains((path.StartsWith(Milestone.Opened, StringComparison.Ordinal) ? path[Milestone.Opened.Length..] : path).Split('.')[0]);
-        bool Holds(Condition asked) => !asked.References.Any(reference => IsSecret(reference.Name)) && asked.Holds(values);
+        bool Tells(IEnumerable<Reference> references) => references.Any(reference => IsSecret(reference.Name));
+        bool Holds(Condition asked) => (secret.IsEmpty || !Tells(asked.References)) && asked.Holds(values);
     }
 
     private static JsonElement? Shown(ImmutableArray<UnitColumn> columns, Func<string, Value> at)
@@ -44,7 +45,9 @@ internal static class Measuring
 
     private static MilestoneDay Of(Milestone milestone, CaseState @case, IValues values)
     {
-        var reached = milestone.Reached.Select(reached => ReachedOn(reached, @case, values)).Where(day => day is not null).Min();
+        DateOnly? reached = null;
+        foreach (var way in milestone.Reached)
+            if (ReachedOn(way, @case, values) is { } day && !(reached <= day)) reached = day;
         // what has ended cannot become late any more
         return new(reached is null && @case.IsClosed ? null : DueOf(milestone, values), reached);
     }

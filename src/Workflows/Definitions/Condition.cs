@@ -124,10 +124,11 @@ public sealed record Compare(Term Field, Operator Operator, Term? Value) : Condi
     }
 
     private static bool Same(Value left, Value right) =>
-        !left.IsEmpty && !right.IsEmpty && (left.Items.Length == right.Items.Length && left.Items.Zip(right.Items).All(pair => pair.First.IsSameAs(pair.Second))
+        !left.IsList && !right.IsList ? left.IsSameAs(right)
+        : !left.IsEmpty && !right.IsEmpty && (left.Items.Length == right.Items.Length && left.Items.Zip(right.Items).All(pair => pair.First.IsSameAs(pair.Second))
             || right.Items is [var one] && left.Items.Any(item => item.IsSameAs(one)));
 
-    private static bool Within(Value left, Value right) => left.Items.Any(item => right.Items.Any(item.IsSameAs));
+    private static bool Within(Value left, Value right) => left.IsList ? left.Items.Any(item => right.Items.Any(item.IsSameAs)) : right.Items.Any(left.IsSameAs);
 
     public override IEnumerable<Reference> References => Value is null ? Field.References : Field.References.Concat(Value.References);
     internal override IEnumerable<Comparison> Comparisons(ImmutableArray<string> rows) => [new(this, rows)];

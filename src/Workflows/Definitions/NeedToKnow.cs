@@ -15,6 +15,7 @@ public static class NeedToKnow
     public const Confidentiality From = Confidentiality.C;
 
     private static readonly ConditionalWeakTable<Definition, Definition> Told = [];
+    private static readonly ConditionalWeakTable<Definition, ImmutableHashSet<string>> Secret = [];
     private static readonly ConditionalWeakTable<Definition, ConcurrentDictionary<string, Definition>> Opened = [], Shown = [];
 
     public static bool IsNeedToKnow(this Confidentiality @class) => @class >= From;
@@ -24,7 +25,7 @@ public static class NeedToKnow
 
     /// <summary>Its steps that are stricter than the case: need-to-know inside an internal case.</summary>
     public static ImmutableHashSet<string> SecretSteps(this Definition definition) => definition.Class.IsNeedToKnow() ? []
-        : [.. definition.Nodes.Values.OfType<HumanStep>().Where(step => step.Class.IsNeedToKnow()).Select(step => step.Id)];
+        : Secret.GetValue(definition, one => [.. one.Nodes.Values.OfType<HumanStep>().Where(step => step.Class.IsNeedToKnow()).Select(step => step.Id)]);
 
     /// <summary>The drawing for a case in which these steps were secret for a time and are so no more.</summary>
     public static Definition Disclosing(this Definition definition, IReadOnlyCollection<string>? steps)

@@ -23,6 +23,7 @@ public abstract record Value
     public static Value Share(decimal part, decimal whole) => whole == 0 ? Empty : whole < 0 ? new ShareValue(-part, -whole) : new ShareValue(part, whole);
 
     public bool IsEmpty => this is EmptyValue || this is ListValue { Items.IsEmpty: true };
+    internal bool IsList => this is ListValue;
     public DateOnly? Day => this is DateValue d ? d.Day0 : this is TextValue t && DateOnly.TryParseExact(t.Text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
     public decimal? Number => this is NumberValue n ? n.Number0 : this is ShareValue s ? s.Part / s.Total : this is TextValue t && decimal.TryParse(t.Text, NumberStyles.Number, CultureInfo.InvariantCulture, out var number) ? number : null;
     /// <summary>A number without parts that a count or an id can be.</summary>

@@ -4,16 +4,16 @@ using System.Text.Json.Serialization;
 namespace Procedures.Organisations;
 
 /// <summary>What may stand beside a member's state for a time.</summary>
-public sealed record MemberMark(string Id, Text Name, Func<MemberRecord, bool, MemberRecord> Set)
+public sealed record MemberMark(string Id, Text Name, Func<MemberRecord, bool> IsOn, Func<MemberRecord, bool, MemberRecord> Set)
 {
     public static readonly ImmutableArray<MemberMark> All =
     [
-        new("suspended", new("Đình chỉ sinh hoạt đảng", "Party life suspended"), (record, on) => record with { Suspended = on }),
-        new("committee-suspended", new("Đình chỉ sinh hoạt cấp ủy", "Suspended from the committee"), (record, on) => record with { CommitteeSuspended = on }),
-        new("exempt", new("Miễn công tác và sinh hoạt đảng", "Excused from Party life"), (record, on) => record with { Exempt = on }),
-        new("temporary-elsewhere", new("Sinh hoạt tạm thời nơi khác", "Active elsewhere for a time"), (record, on) => record with { TemporaryElsewhere = on }),
-        new("temporary-here", new("Sinh hoạt tạm thời tại đây", "Active here for a time"), (record, on) => record with { TemporaryHere = on }),
-        new("transfer-pending", new("Đang làm thủ tục chuyển sinh hoạt", "Transfer under way"), (record, on) => record with { TransferPending = on }),
+        new("suspended", new("Đình chỉ sinh hoạt đảng", "Party life suspended"), record => record.Suspended, (record, on) => record with { Suspended = on }),
+        new("committee-suspended", new("Đình chỉ sinh hoạt cấp ủy", "Suspended from the committee"), record => record.CommitteeSuspended, (record, on) => record with { CommitteeSuspended = on }),
+        new("exempt", new("Miễn công tác và sinh hoạt đảng", "Excused from Party life"), record => record.Exempt, (record, on) => record with { Exempt = on }),
+        new("temporary-elsewhere", new("Sinh hoạt tạm thời nơi khác", "Active elsewhere for a time"), record => record.TemporaryElsewhere, (record, on) => record with { TemporaryElsewhere = on }),
+        new("temporary-here", new("Sinh hoạt tạm thời tại đây", "Active here for a time"), record => record.TemporaryHere, (record, on) => record with { TemporaryHere = on }),
+        new("transfer-pending", new("Đang làm thủ tục chuyển sinh hoạt", "Transfer under way"), record => record.TransferPending, (record, on) => record with { TransferPending = on }),
     ];
 
     public static MemberMark? Find(string id) => All.FirstOrDefault(mark => mark.Id == id);

@@ -57,7 +57,7 @@ public sealed record MemberRecord(
     [JsonIgnore] public KnownDay? Joined => JoinDate is { } first ? new KnownDay(first, JoinKnown) : null;
 
     /// <summary>What stands beside the state, by the ids of <see cref="MemberMark"/>.</summary>
-    [JsonIgnore] public ImmutableArray<string> Marks => [.. MemberMark.All.Where(mark => mark.Set(this, true) == this).Select(mark => mark.Id)];
+    [JsonIgnore] public ImmutableArray<string> Marks => [.. MemberMark.All.Where(mark => mark.IsOn(this)).Select(mark => mark.Id)];
 
     public bool IsMember => MemberStates.IsMember(State);
 

@@ -12,13 +12,16 @@ public static class NameOrder
     private const char Breve = '\u0306', Circumflex = '\u0302', Horn = '\u031B';
     private const string Tones = "\u0300\u0309\u0303\u0301\u0323"; // huyền, hỏi, ngã, sắc, nặng
 
+    // a few hundred words make up most names
+    private static readonly Recent<string, string> Keys = new(2_048, Key);
+
     /// <summary>"Nguyễn Văn Ân" stands at Ân. A number behind the name is no given name.</summary>
     public static string Of(string name)
     {
         var words = name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         var given = Array.FindLastIndex(words, word => word.Any(char.IsLetter));
         if (given < 0) return string.Join(' ', words);
-        return string.Join(' ', new[] { words[given] }.Concat(words[..given]).Concat(words[(given + 1)..]).Select(Key).Where(key => key.Length > 0));
+        return string.Join(' ', new[] { words[given] }.Concat(words[..given]).Concat(words[(given + 1)..]).Select(Keys.Of).Where(key => key.Length > 0));
     }
 
     // What follows z in ASCII makes a letter of its own; a tone stands at the end of its word, before any further letter.

@@ -19,6 +19,7 @@ public sealed partial class OrganisationDirectory
     private readonly FrozenDictionary<(OrganisationId, string), ImmutableArray<BodyMember>> bodies;
     private readonly FrozenDictionary<PersonId, string> names;
     private readonly Lazy<ILookup<PersonId, BodyMember>> seatsOfPerson;
+    private readonly Recent<(OrganisationId, DateOnly), string> paths;
 
     /// <summary>Refuses two organisations with one id, a parent that does not exist, a tree with several roots or a circle on any day a parent changes.</summary>
     /// <param name="known">the kinds of posts and bodies; null: those that the program ships with</param>
@@ -31,6 +32,7 @@ public sealed partial class OrganisationDirectory
         PostBook? known = null)
     {
         Version = version;
+        paths = new(256, FindPath);
         Known = known ?? PostBook.Shipped;
         var all = organisations.ToArray();
         this.organisations = all.ToFrozenDictionary(o => o.Id);
@@ -102,10 +104,12 @@ public sealed partial class OrganisationDirectory
     }
 
     /// <summary>The way from the province down to the organisation itself: <c>/1/12/345/</c>. What is below has it as a prefix.</summary>
-    public string PathAt(OrganisationId id, DateOnly on)
+    public string PathAt(OrganisationId id, DateOnly on) => paths.Of((id, on));
+
+    private string FindPath((OrganisationId Id, DateOnly On) asked)
     {
         var path = new StringBuilder("/");
-        foreach (var step in AncestorsAt(id, on).Reverse().Append(id))
+        foreach (var step in AncestorsAt(asked.Id, asked.On).Reverse().Append(asked.Id))
             path.Append(CultureInfo.InvariantCulture, $"{step.Value}/");
         return path.ToString();
     }

@@ -12,7 +12,7 @@ internal sealed partial class Run
     private void SayProgress()
     {
         if (State?.Parent is not { } parent || CampaignOf(parent) is not { } campaign) return;
-        var completed = events.OfType<WorkItemCompleted>().LastOrDefault(done => done.Next is null)?.Step;
+        var completed = (events.LastOrDefault(@event => @event is WorkItemCompleted { Next: null }) as WorkItemCompleted)?.Step;
         var progress = Measuring.Of(campaign, State, definition.SecretSteps(), parent.Given is { } given ? new GivenValues(Values(), given) : Values(), completed);
         if (!progress.Equals(parent.Progress ?? SubCaseProgress.Begun)) Emit(new ProgressChanged(progress));
     }

@@ -10,6 +10,10 @@ namespace Procedures.Running;
 
 public sealed record CaseOpened(CaseId Id, string Procedure, string DefinitionVersion, string Number, OrganisationId Organisation, Subject Subject, Confidentiality Class, Instant At, ImmutableArray<string> Dossier) : CaseEvent
 {
+    private static readonly Recent<ImmutableArray<string>, ImmutableSortedDictionary<string, DossierState>> Untouched = new(
+        128, codes => codes.ToImmutableSortedDictionary(code => code, _ => new DossierState(DossierState.None)),
+        EqualityComparer<ImmutableArray<string>>.Create((one, other) => one.SequenceEqual(other), codes => codes.Aggregate(0, HashCode.Combine)));
+
     /// <summary>For what it is opened once.</summary>
     public Occasion? Occasion { get; init; }
     /// <summary>The step of another case that opened it.</summary>
@@ -21,7 +25,7 @@ public sealed record CaseOpened(CaseId Id, string Procedure, string DefinitionVe
     {
         Occasion = Occasion,
         Id = Id, Procedure = Procedure, DefinitionVersion = DefinitionVersion, Number = Number, Organisation = Organisation, Subject = Subject, Class = Class,
-        OpenedAt = At, EventDate = At.Day, Parent = Parent, Circle = HasCircle ? CircleChanged.NoCircle : null, Dossier = Dossier.ToImmutableSortedDictionary(code => code, _ => new DossierState(DossierState.None)),
+        OpenedAt = At, EventDate = At.Day, Parent = Parent, Circle = HasCircle ? CircleChanged.NoCircle : null, Dossier = Untouched.Of(Dossier),
     };
 
     public override CaseState ApplyTo(CaseState @case) => throw new InvalidOperationException("A case is opened once.");

@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
@@ -18,6 +18,10 @@ public static class CaseJson
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower) },
     };
 
+    private const int LongestKept = 64 * 1024;
+    private static readonly Recent<CaseEvent, byte[]> Common = new(4_096, @event => JsonSerializer.SerializeToUtf8Bytes(@event, Options));
+    [ThreadStatic] private static (ArrayBufferWriter<byte> Text, Utf8JsonWriter Json)? writing;
+
     public static string Write(CaseState state) => JsonSerializer.Serialize(state, Options);
     /// <summary>The same text as UTF-8.</summary>
     public static byte[] WriteUtf8(CaseState state) => JsonSerializer.SerializeToUtf8Bytes(state, Options);
@@ -27,34 +31,31 @@ public static class CaseJson
     /// <summary>The same text as UTF-8.</summary>
     public static byte[] WriteUtf8(ImmutableArray<CaseEvent> events)
     {
-        if (events.IsEmpty) return "[]"u8.ToArray();
-        var texts = new byte[events.Length][];
-        var length = events.Length + 1;
-        for (var at = 0; at < texts.Length; at++) length += (texts[at] = WriteUtf8(events[at])).Length;
-        var (all, end) = (new byte[length], 0);
-        foreach (var text in texts)
-        {
-            all[end++] = (byte)',';
-            text.CopyTo(all, end);
-            end += text.Length;
-        }
-        (all[0], all[end]) = ((byte)'[', (byte)']');
-        return all;
+        var (text, json) = writing ??= NewWriter();
+        text.ResetWrittenCount();
+        json.Reset();
+        json.WriteStartArray();
+        foreach (var @event in events)
+            if (IsCommon(@event)) json.WriteRawValue(Common.Of(@event), skipInputValidation: true);
+            else JsonSerializer.Serialize(json, @event, Options);
+        json.WriteEndArray();
+        json.Flush();
+        if (text.Capacity > LongestKept) writing = null;
+        return text.WrittenSpan.ToArray();
     }
 
-    /// <summary>How tokens move is most of what happens, and the same in all cases of a drawing: it is written once.</summary>
-    private static byte[] WriteUtf8(CaseEvent @event)
-    {
-        if (@event is not (TokenPlaced or TokenConsumed or ScopeOpened or RouteTaken)) return JsonSerializer.SerializeToUtf8Bytes(@event, Options);
-        if (Moves.TryGetValue(@event, out var known)) return known;
-        var text = JsonSerializer.SerializeToUtf8Bytes(@event, Options);
-        if (Moves.Count < MostMoves) Moves.TryAdd(@event, text);
-        return text;
-    }
     public static ImmutableArray<CaseEvent> ReadEvents(string json) => JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(json, Options);
     public static ImmutableArray<CaseEvent> ReadEvents(ReadOnlySpan<byte> utf8) => JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(utf8, Options);
-    private const int MostMoves = 5_000;
-    private static readonly ConcurrentDictionary<CaseEvent, byte[]> Moves = new();
 
     public static JsonElement Empty { get; } = JsonSerializer.SerializeToElement(new { });
+
+    /// <summary>How tokens move and which days are due is most of what happens, and the same in many cases of a drawing. None of it names anybody.</summary>
+    private static bool IsCommon(CaseEvent @event) =>
+        @event is TokenPlaced or TokenConsumed or ScopeOpened or RouteTaken or DeadlineAttached or DeadlineChanged { Reason: null } or ProgressChanged { Progress.Shown: null };
+
+    private static (ArrayBufferWriter<byte>, Utf8JsonWriter) NewWriter()
+    {
+        var text = new ArrayBufferWriter<byte>();
+        return (text, new Utf8JsonWriter(text, new JsonWriterOptions { Encoder = Options.Encoder, SkipValidation = true }));
+    }
 }

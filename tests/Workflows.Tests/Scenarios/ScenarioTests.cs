@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text;
+using Procedures.Running;
 using Procedures.Simulation;
 
 namespace Procedures.Workflows.Tests.Scenarios;
@@ -18,7 +20,10 @@ public sealed class ScenarioTests
     public void A_scenario_comes_out_as_it_is_told(string file, int variant)
     {
         var scenario = Shipped.Scenarios().Single(one => one.File == file).Scenario;
-        ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions).Failures.ShouldBeEmpty();
+        var run = ScenarioRun.Of(scenario, scenario.Cases[variant], Shipped.Tables, Shipped.Definitions);
+        run.Failures.ShouldBeEmpty();
+        // events that other cases have had are not written anew
+        foreach (var entry in run.Province.Cases.SelectMany(one => one.Entries)) Encoding.UTF8.GetString(CaseJson.WriteUtf8(entry.Events)).ShouldBe(CaseJson.Write(entry.Events));
     }
 
     [Fact]
