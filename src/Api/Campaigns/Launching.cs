@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using System.Text.Json;
 using Procedures.Api.Cases;
 using Procedures.Api.Storage;
@@ -17,13 +18,15 @@ namespace Procedures.Api.Campaigns;
 /// </summary>
 public sealed class Launching : IDisposable
 {
-    private const int LaidAtOnce = 5_000;
+    private const int LaidAtOnce = 2_000;
     // while others write
-    private const int FewLaid = 100;
+    private const int FewLaid = 250;
     // an official who has to wait for so many does not notice it
-    private const int Few = 8;
+    private const int Few = 25;
+    // between small commits it rests so many times as long as it has worked: its pages and its garbage hold up whoever comes next
+    private const int Rests = 2;
     // so many small commits without anybody waiting, about a second, and nobody is taken to be at work
-    private const int Quiet = 100;
+    private const int Quiet = 50;
     // so many cases change which way a database reads its tables, and ten times as many do so again
     private const int Many = 2_000;
 
@@ -125,8 +128,10 @@ public sealed class Launching : IDisposable
         }, cancel);
         while (!cancel.IsCancellationRequested && await campaigns.StateAsync(campaign, cancel) == CampaignRow.Opening)
         {
+            var began = Stopwatch.GetTimestamp();
             if (await line.OpenAsync() is not { } block) return (opened, true);
             opened += block.Count;
+            if (block.Plan.LeavesRoom) await Task.Delay(Stopwatch.GetElapsedTime(began) * Rests, CancellationToken.None);
             if (opened < measured) continue;
             await store.MeasureGrownAsync(cancel);
             measured *= 10;
@@ -135,38 +140,38 @@ public sealed class Launching : IDisposable
     }
 
     /// <summary>People or organisations of a scope who get their cases in one commit, and are counted in it.</summary>
-    private sealed record PlannedBlock(Launching Launching, StoredCampaign Campaign, int Index, List<PlannedRow> Rows, IReadOnlyList<OpenCase> Openings) : OpeningPlan(Openings)
+    private sealed class PlannedBlock(Launching launching, StoredCampaign campaign, int opens, List<PlannedRow> rows, IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
     {
-        public long Last => Rows[^1].Row;
+        private readonly SubCaseCount counts = new(campaign.Id, campaign.Step);
+        private readonly List<Call> moved = [], excluded = [];
 
-        public override async Task<bool> StandsAsync(Func<Query[], Task> read) => (await Launching.campaigns.PlannedAsync(read, Campaign, Index, Rows[0].Row - 1, Rows.Count, hold: true)).SequenceEqual(Rows);
+        public long Last => rows[^1].Row;
+        public override IEnumerable<Call> Before => counts.Calls.Concat(moved);
+        public override IEnumerable<Call> After => excluded;
 
-        public override async Task<(IEnumerable<Call> Before, IEnumerable<Call> After)> BesideAsync(Func<Query[], Task> read, IReadOnlyList<RunResult> results)
+        public override async Task<bool> StandsAsync(Func<Query[], Task> read) => (await launching.campaigns.PlannedAsync(read, campaign, opens, rows[0].Row - 1, rows.Count, hold: true)).SequenceEqual(rows);
+
+        public override async Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
         {
-            if (Rows.Count == 0) return ([], []);
-            var (counts, before, after) = (new SubCaseCount(Campaign.Id, Campaign.Step), new List<Call>(), new List<Call>());
-            foreach (var ((row, opening), result) in Rows.Zip(Openings).Zip(results))
+            var (row, opening) = (rows[index], Openings[index]);
+            var planned = new SubCaseRow
             {
-                var planned = new SubCaseRow
-                {
-                    Parent = Campaign.Id, Step = Campaign.Step, Row = row.Row, Organisation = row.Organisation, Person = row.Person, UnitPath = row.UnitPath, Grassroots = row.Grassroots, State = SubCaseRow.Planned, Added = row.Added,
-                };
-                switch (result)
-                {
-                    case RunResult.Done done:
-                        var place = Launching.PlaceOf(row, opening);
-                        if (place != (row.UnitPath, row.Grassroots)) before.Add(SubCaseStatements.Place.With(Campaign.Id, Campaign.Step, row.Row, opening.Organisation, place.UnitPath, place.Grassroots));
-                        counts.Change(planned, SubCaseCalls.RowOf(done.Case, place.UnitPath, place.Grassroots)! with { Added = row.Added });
-                        break;
-                    // who could not get a case stands in the scope with the reason, and is counted apart
-                    case RunResult.Refused refused:
-                        var reason = refused.Other is { } other ? await Launching.OpenAlreadyAsync(row, other, read) : refused.Refusal.Sentence.Vi;
-                        after.Add(SubCaseStatements.Exclude.With(Campaign.Id, Campaign.Step, row.Row, reason));
-                        counts.Change(planned, planned with { State = SubCaseRow.Excluded, Reason = reason });
-                        break;
-                }
+                Parent = campaign.Id, Step = campaign.Step, Row = row.Row, Organisation = row.Organisation, Person = row.Person, UnitPath = row.UnitPath, Grassroots = row.Grassroots, State = SubCaseRow.Planned, Added = row.Added,
+            };
+            switch (result)
+            {
+                case RunResult.Done done:
+                    var place = launching.PlaceOf(row, opening);
+                    if (place != (row.UnitPath, row.Grassroots)) moved.Add(SubCaseStatements.Place.With(campaign.Id, campaign.Step, row.Row, opening.Organisation, place.UnitPath, place.Grassroots));
+                    counts.Change(planned, SubCaseCalls.RowOf(done.Case, place.UnitPath, place.Grassroots)! with { Added = row.Added });
+                    break;
+                // who could not get a case stands in the scope with the reason, and is counted apart
+                case RunResult.Refused refused:
+                    var reason = refused.Other is { } other ? await launching.OpenAlreadyAsync(row, other, read) : refused.Refusal.Sentence.Vi;
+                    excluded.Add(SubCaseStatements.Exclude.With(campaign.Id, campaign.Step, row.Row, reason));
+                    counts.Change(planned, planned with { State = SubCaseRow.Excluded, Reason = reason });
+                    break;
             }
-            return (counts.Calls.Concat(before), after);
         }
     }
 

@@ -16,17 +16,20 @@ internal sealed record InScope(ScopeKey Key, OrganisationId Organisation, Person
 /// <summary>Whom a step means by its drawing and the register of the counting day. The preview and the launch ask here alike.</summary>
 internal sealed class ScopeFinder(IStore store)
 {
-    private const int Page = 5_000;
+    // what is read of more people than this outlives the collector's next round
+    private const int Page = 1_000;
 
-    private static readonly Statement ReadMembers = Reading("r.record"), ReadStates = Reading("p.name, r.state, r.organisation");
+    private static readonly Statement ReadPeople = new("select id from persons where unit_path >= $1 and unit_path < $2", Str, Str);
+    private static readonly Statement ReadMembers = Reading(Said("record")), ReadStates = Reading($"p.name, {Said("state")}, {Said("organisation")}");
 
-    // A page is cut before anybody's history is asked: else a database reads that of the whole province for each page. Of a person's rows over the day the one written last answers.
+    // Neither a join nor the index of paths is left to choose: with them PostgreSQL reads the whole province for each page. Of a person's rows over the day the one written last answers.
     private static Statement Reading(string columns) => new(
         $"""
-        select p.id, {columns} from (select id, name from persons where id > $1 and unit_path >= $3 and unit_path < $4 order by id limit {Page}) p left join member_rows r on r.id =
-        (select max(n.id) from member_rows n where n.person = p.id and n.valid_from <= $2 and (n.valid_to is null or n.valid_to >= $2))
-        order by p.id
-        """, Int, Day, Str, Str);
+        select p.id, {columns} from (select id, name, (select max(n.id) from member_rows n where n.person = persons.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) as answers
+        from persons where id >= $1 and id <= $2 and unit_path || '' >= $4 and unit_path || '' < $5) p order by p.id
+        """, Int, Int, Day, Str, Str);
+
+    private static string Said(string column) => $"(select r.{column} from member_rows r where r.id = p.answers)";
 
     /// <summary>What the columns say: for these nobody's whole record is read.</summary>
     private static bool IsPlain(Reference reference) => reference.IsRule || reference.Name is "subject.person" or "subject.name" or "subject.state" or "subject.cell" || !reference.Name.StartsWith("subject.", StringComparison.Ordinal);
@@ -67,16 +70,15 @@ internal sealed class ScopeFinder(IStore store)
     private async IAsyncEnumerable<InScope> MembersAsync(Condition condition, int index, OrganisationId top, Campaign campaign, CampaignLaunched launch, Register register, [EnumeratorCancellation] CancellationToken cancel)
     {
         var path = register.Directory.ReachAt(top, launch.On);
-        var page = new List<MemberRecord>(Page);
-        var (after, read) = (0, 0);
+        var (end, people, page) = (string.Concat(path.AsSpan(0, path.Length - 1), "0"), new List<int>(), new List<MemberRecord>(Page));
         var plain = condition.References.Concat(campaign.Excluded.SelectMany(one => one.When.References)).All(IsPlain);
-        do
+        await store.ReadAsync(cancel, new Query(ReadPeople.With(path, end), row => people.Add(row.Int(0))));
+        people.Sort();
+        foreach (var some in people.Chunk(Page))
         {
             page.Clear();
-            read = 0;
-            await store.ReadAsync(cancel, new Query((plain ? ReadStates : ReadMembers).With(after, launch.On, path, string.Concat(path.AsSpan(0, path.Length - 1), "0")), row =>
+            await store.ReadAsync(cancel, new Query((plain ? ReadStates : ReadMembers).With(some[0], some[^1], launch.On, path, end), row =>
             {
-                (after, read) = (row.Int(0), read + 1);
                 // of some nothing is known on that day
                 if (row.TextOrNull(plain ? 2 : 1) is { } known) page.Add(plain ? new MemberRecord(row.Person(0), row.Text(1), null, "", "", known, row.Organisation(3)) : MemberJson.Read(known));
             }));
@@ -86,7 +88,6 @@ internal sealed class ScopeFinder(IStore store)
                 if (register.Directory.Find(member.Cell) is not null && condition.Holds(values)) yield return new(new(index, member.Id.Value), member.Cell, member.Id, member.Name, ExcludedBy(campaign, values));
             }
         }
-        while (read == Page);
     }
 
     private static async IAsyncEnumerable<InScope> RowsAsync(int index, CampaignLaunched launch, Register register)

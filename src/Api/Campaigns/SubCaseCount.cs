@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Tables;
 using Procedures.Campaigns;
@@ -12,8 +13,7 @@ namespace Procedures.Api.Campaigns;
 /// </summary>
 internal sealed class SubCaseCount(CaseId parent, string step)
 {
-    private readonly SortedDictionary<(OrganisationId Organisation, string Counted), int> changes = new(Comparer<(OrganisationId Organisation, string Counted)>.Create((one, other) =>
-        one.Organisation != other.Organisation ? one.Organisation.Value.CompareTo(other.Organisation.Value) : string.CompareOrdinal(one.Counted, other.Counted)));
+    private readonly Dictionary<(OrganisationId Organisation, string Counted), int> changes = [];
 
     public void Change(SubCaseRow before, SubCaseRow after)
     {
@@ -22,11 +22,12 @@ internal sealed class SubCaseCount(CaseId parent, string step)
     }
 
     /// <summary>In their order, and each commune's number of rows even where it stays: two who count in the same communes come one after the other.</summary>
-    public IEnumerable<Call> Calls => changes.Where(one => one.Value != 0 || one.Key.Counted.Length == 0).Select(one => SubCaseStatements.AddCount.With(parent, step, one.Key.Organisation, one.Key.Counted, one.Value));
+    public IEnumerable<Call> Calls => changes.Where(one => one.Value != 0 || one.Key.Counted.Length == 0)
+        .OrderBy(one => one.Key.Organisation.Value).ThenBy(one => one.Key.Counted, StringComparer.Ordinal).Select(one => SubCaseStatements.AddCount.With(parent, step, one.Key.Organisation, one.Key.Counted, one.Value));
 
     private void Add(SubCaseRow row, int sign)
     {
-        foreach (var counted in Of(row).Prepend("")) changes[(row.Grassroots, counted)] = changes.GetValueOrDefault((row.Grassroots, counted)) + sign;
+        foreach (var counted in Of(row).Prepend("")) CollectionsMarshal.GetValueRefOrAddDefault(changes, (row.Grassroots, counted), out _) += sign;
     }
 
     /// <summary>Where a row is counted, in front of it the number of its procedure.</summary>

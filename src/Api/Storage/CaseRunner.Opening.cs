@@ -58,13 +58,14 @@ public sealed partial class CaseRunner
         var (foreseen, at, asker) = (loader.Asked.Count, AskedAt.Opening(definition.VersionId), Asker.Of(command, current.Directory, now.Day));
         block?.Ahead.Give(at, asker, facts, block.Before?.Unwritten);
         var decision = await Deciding.DecideAsync(() => Engine.Decide(null, definition, facts, command, now), facts, loader);
-        if (block is not null) await block.Ahead.LearnAsync(at, asker, [.. loader.Asked.Skip(foreseen)], block.Plan.Openings.SkipWhile(one => !ReferenceEquals(one, command)).Skip(1).Select(next => Asker.Of(next, current.Directory, now.Day)));
+        if (block is not null && loader.Asked.Count > foreseen) await block.Ahead.LearnAsync(at, asker, [.. loader.Asked.Skip(foreseen)], block.Plan.Openings.SkipWhile(one => !ReferenceEquals(one, command)).Skip(1).Select(next => Asker.Of(next, current.Directory, now.Day)));
         if (decision is Refused refused) return (new RunResult.Refused(refused.Refusal), null);
         var accepted = (Accepted)decision;
         if (accepted.State.Occasion is { } occasion)
         {
             occasionKey = command.Occasion?.Key == occasion.Key ? given : StepRows.SubjectKey(command.Subject, occasion, settings.SubjectKey);
-            if (subjectKey is not null) subjectKey = occasionKey;
+            // what is opened once for all time cannot be open twice
+            subjectKey = null;
             // a block has looked for the occasions that it was given
             var there = block is null || command.Occasion is null ? await OpenedForAsync(read, procedure, occasionKey) : other is { } same ? (same, "") : null;
             if (there is { } opened)

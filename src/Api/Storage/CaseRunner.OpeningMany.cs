@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage;
 public sealed partial class CaseRunner
 {
     // whoever waits for each alone spends a good part of his time with waiting
-    private const int MadeAtOnce = 8;
+    private const int MadeAtOnce = 20;
 
     private static readonly Statement ReadNumber = new("select last from case_numbers where prefix = $1 and year = $2", Column.Str, Column.Int);
 
@@ -22,13 +22,16 @@ public sealed partial class CaseRunner
         foreach (var command in commands) openings.Add((await Subjects.PrepareAsync(store, command, samePerson: true, cancel)).Command);
         var plan = new RememberedPlan(openings) { Noted = known };
         await WriteAsync(procedure, null, _ => Task.FromResult<OpeningPlan>(plan), cancel);
-        return plan.Results;
+        return plan.Results.ToImmutableArray();
     }, cancel);
 
     /// <summary>Decides about cases that are opened in the next commit, while the one before it is being written. Writes nothing.</summary>
-    internal Task<OpeningBlock> DecideAheadAsync(string procedure, OpeningPlan plan, OpeningBlock? before, CancellationToken cancel)
+    /// <param name="asks">who has such a case already; without asking, the key of that case makes the commit fail, and the block is decided again</param>
+    internal Task<OpeningBlock> DecideAheadAsync(string procedure, OpeningPlan plan, OpeningBlock? before, bool asks, CancellationToken cancel)
     {
-        return DecideAsync(ReadAsync, FreeAsync, procedure, plan, before);
+        // a case that names its period by itself has another key than the one that is asked for
+        asks |= register.Current.Definitions.Latest(procedure)?.Start.Every is not null && plan.Openings.Any(opening => opening.Occasion is null);
+        return DecideAsync(ReadAsync, FreeAsync, procedure, plan, before, asks);
 
         Task ReadAsync(params Query[] queries) => store.ReadAsync(cancel, queries);
 
@@ -54,55 +57,52 @@ public sealed partial class CaseRunner
             // whoever takes numbers of the procedure holds the others back
             Task<int> FreeAsync(string prefix, int year) => session.TakeNumbersAsync(prefix, year, 0);
             if ((await register.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition) await FreeAsync(definition.Prefix, clock.Today.Year);
-            ahead = await DecideAsync(session.ReadAsync, FreeAsync, procedure, await plan(session.ReadAsync), null);
+            ahead = await DecideAsync(session.ReadAsync, FreeAsync, procedure, await plan(session.ReadAsync), null, asks: true);
         }
         await session.CommitAsync(ahead.Calls);
         return ahead;
     }, cancel);
 
-    private async Task<OpeningBlock> DecideAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, string procedure, OpeningPlan plan, OpeningBlock? before)
+    private async Task<OpeningBlock> DecideAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, string procedure, OpeningPlan plan, OpeningBlock? before, bool asks)
     {
-        var block = await OpeningBlock.ReadAsync(read, free, procedure, plan, settings.SubjectKey, clock.Now, before);
-        // the block does not keep them: to collect the rest among so many states costs more than to decide about it
-        var results = new List<RunResult>(plan.Openings.Count);
-        // The rows of some are made beside the decisions on the next, and written while those of the last are still being made.
-        var making = new List<Task<ImmutableArray<StepRows>>>(plan.Openings.Count / MadeAtOnce + 1);
-        var decided = new List<Func<Task<StepRows>>>(MadeAtOnce);
-        foreach (var opening in plan.Openings)
+        var block = await OpeningBlock.ReadAsync(read, free, plan, settings.SubjectKey, clock.Now, before);
+        if (asks) await block.AskWhoHasOneAsync(read, procedure);
+        // The rows of some are made beside the decisions on the next. Nothing else is kept of them: to collect the rest among so many states costs more than to decide about it.
+        var (calls, making) = (new JoinedCalls(), Task.CompletedTask);
+        Func<string, int, Task<int>> number = block.TakeNumberAsync;
+        foreach (var some in plan.Openings.Index().Chunk(MadeAtOnce))
         {
-            var (result, write) = await OpenAsync(read, block.TakeNumberAsync, procedure, opening, null, block);
-            results.Add(result);
-            if (write is null) continue;
-            decided.Add(write);
-            block.Opened(opening);
-            if (decided.Count == MadeAtOnce) Make();
-        }
-        if (decided.Count > 0) Make();
-        var (first, last) = await plan.BesideAsync(read, results);
-        return block.Decided(first.Concat(making.SelectMany(some => some.GetAwaiter().GetResult()).SelectMany(rows => rows.Calls)).Concat(last));
-
-        void Make()
-        {
-            Func<Task<StepRows>>[] some = [.. decided];
-            decided.Clear();
-            making.Add(Task.Run(async () =>
+            var decided = new List<Func<Task<StepRows>>>(some.Length);
+            foreach (var (index, opening) in some)
             {
-                var rows = ImmutableArray.CreateBuilder<StepRows>(some.Length);
-                foreach (var write in some) rows.Add(await write());
-                return rows.MoveToImmutable();
-            }));
+                var (result, write) = await OpenAsync(read, number, procedure, opening, null, block);
+                await plan.NoteAsync(read, index, result);
+                if (write is null) continue;
+                decided.Add(write);
+                block.Opened(opening);
+            }
+            await making;
+            making = some[^1].Index < plan.Openings.Count - 1 ? Task.Run(() => MakeAsync(decided)) : MakeAsync(decided);
+        }
+        await making;
+        return block.Decided([.. JoinedCalls.Of(plan.Before), .. calls.Finish(), .. plan.After]);
+
+        async Task MakeAsync(List<Func<Task<StepRows>>> decided)
+        {
+            foreach (var write in decided)
+                foreach (var call in (await write()).Calls) calls.Add(call);
         }
     }
 
     /// <summary>For whoever wants to know what came of each.</summary>
-    private sealed record RememberedPlan(IReadOnlyList<OpenCase> Openings) : OpeningPlan(Openings)
+    private sealed class RememberedPlan(IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
     {
-        public ImmutableArray<RunResult> Results { get; private set; }
+        public List<RunResult> Results { get; } = [];
 
-        public override Task<(IEnumerable<Call> Before, IEnumerable<Call> After)> BesideAsync(Func<Query[], Task> read, IReadOnlyList<RunResult> results)
+        public override Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
         {
-            Results = [.. results];
-            return base.BesideAsync(read, results);
+            Results.Add(result);
+            return Task.CompletedTask;
         }
     }
 }

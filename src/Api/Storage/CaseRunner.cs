@@ -112,7 +112,7 @@ public sealed partial class CaseRunner
             }
             accepted = (Accepted)decision;
             if (accepted.Events.IsEmpty) return new RunResult.Done(before, accepted.Answer, before.Version) { Wrote = false };
-            var others = accepted.Events.OfType<OtherOpened>().ToArray();
+            var others = accepted.Events.Only<OtherOpened>().ToArray();
             // whoever takes numbers of another procedure does so alone
             if (!attempt.Alone && (EffectRows.ChangesTree(accepted.Events) || others.Length > 0))
             {
@@ -137,7 +137,7 @@ public sealed partial class CaseRunner
                 if (opened is RunResult.Refused { Refusal: var no } && no.Code != AlreadyOpen.Code) return new RunResult.Refused(no);
                 if (write is not null) foreach (var call in (await write()).Calls) rows.Add(call);
             }
-            foreach (var handed in accepted.Events.OfType<PapersHandedOver>())
+            foreach (var handed in accepted.Events.Only<PapersHandedOver>())
                 foreach (var call in await TakenOverAsync(session, handed, TakeOverPapers.Of(accepted.State, handed, attempt.Command.By), current, now)) rows.Add(call);
             follow = await AnswerJoinedAsync(session, accepted, definition, attempt.Command.By, current, now, rows);
         }
@@ -157,7 +157,7 @@ public sealed partial class CaseRunner
         string unitPath, byte[] head, Idempotency? idempotency, byte[]? subjectKey = null, bool another = false, byte[]? occasionKey = null)
     {
         var after = accepted.State;
-        var on = accepted.Events.OfType<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
+        var on = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
         var entry = new CaseEntry(after.Version, now, command.By.Person, command.By.Name, command.By.Role, command.By.Organisation, on, accepted.Events);
         var moved = before is null || before.Organisation != after.Organisation;
         var path = moved ? PathOf(current.Directory, after.Organisation, now.Day) : unitPath;
@@ -165,7 +165,7 @@ public sealed partial class CaseRunner
         rows.AddEntry(after.Id, entry, head);
         rows.AddCase(before, after, path, moved);
         rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
-        rows.AddSubject(before, after, before?.IsClosed == true && !after.IsClosed && definition.Start.Single ? StepRows.SubjectKey(after.Subject, after.Occasion, settings.SubjectKey) : subjectKey, another);
+        rows.AddSubject(before, after, before?.IsClosed == true && !after.IsClosed && definition.Start.Single && after.Occasion is null ? StepRows.SubjectKey(after.Subject, settings.SubjectKey) : subjectKey, another);
         if (occasionKey is not null) rows.Add(StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id));
         if (entry.Events.Any(@event => @event is RegisterChanged)) await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
         foreach (var call in SubCaseCalls.OfSubCase(before, after, path, moved, current.Directory, now.Day).Concat(SubCaseCalls.OfCampaigns(before, after, entry, definition, current, now.Day))) rows.Add(call);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text.Json;
 using Procedures.Running;
 
@@ -15,7 +14,7 @@ internal static class EventChain
     public static readonly byte[] Start = new byte[32];
 
     /// <summary>Of the payload's text, however it is packed.</summary>
-    public static byte[] DigestOf(ReadOnlySpan<byte> payload) => SHA256.HashData(payload);
+    public static byte[] DigestOf(ReadOnlySpan<byte> payload) => Hashes.Of(payload);
 
     public static byte[] HashOf(CaseId @case, CaseEntry entry, int format, byte[] digest, byte[] previous)
     {
@@ -23,9 +22,9 @@ internal static class EventChain
         var envelope = JsonSerializer.SerializeToUtf8Bytes(new string?[]
         {
             @case.ToString(), Text(entry.Number), Text(entry.At.Milliseconds), entry.Person?.ToString(), entry.PersonName, entry.Role, entry.Organisation?.ToString(),
-            entry.On.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), Text(format),
+            entry.On.ToString("O", CultureInfo.InvariantCulture), Text(format),
         });
-        return SHA256.HashData([.. previous, .. envelope, .. digest]);
+        return Hashes.Of(previous, envelope, digest);
     }
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

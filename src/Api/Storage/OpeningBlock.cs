@@ -15,40 +15,41 @@ internal sealed class OpeningBlock
     private readonly Dictionary<string, CaseId> open = [];
     private readonly Dictionary<CaseId, byte[]> keys = [];
     private readonly Dictionary<(string Prefix, int Year), (int First, int Next)> numbers = [];
+    private readonly Dictionary<PersonId, List<MemberRow>> histories = [];
     private readonly byte[] key;
     private (string Prefix, int Year)? taken;
 
-    private OpeningBlock(OpeningPlan plan, Func<string, int, Task<int>> free, byte[] key) => (Plan, this.free, this.key) = (plan, free, key);
+    private OpeningBlock(Func<Query[], Task> read, OpeningPlan plan, Func<string, int, Task<int>> free, byte[] key, Instant now) =>
+        (Plan, this.free, this.key, Ahead) = (plan, free, key, new FactsAhead(read, now, Facts, histories));
 
     public OpeningPlan Plan { get; }
     /// <summary>The one that is being written while this one is decided; null: all that was decided before can be read.</summary>
     public OpeningBlock? Before { get; private set; }
     public long RegisterVersion { get; private set; }
-    public required Dictionary<FactKey, object?> Facts { get; init; }
+    public Dictionary<FactKey, object?> Facts { get; } = [];
     /// <summary>What one of them had to ask for is read for all that come after him.</summary>
-    public required FactsAhead Ahead { get; init; }
+    public FactsAhead Ahead { get; }
     /// <summary>What it changes.</summary>
     public Unwritten Unwritten { get; } = new(new HashSet<string>());
 
     /// <summary>How many cases it opens.</summary>
     public int Count { get; private set; }
-    /// <summary>Everything that is written; it may still be in the making.</summary>
-    public IEnumerable<Call> Calls { get; private set; } = [];
+    /// <summary>Everything that is written.</summary>
+    public IReadOnlyList<Call> Calls { get; private set; } = [];
 
     /// <param name="free">the next number of a year that nobody has</param>
     /// <param name="before">what is being written meanwhile: its numbers are gone</param>
-    public static async Task<OpeningBlock> ReadAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, string procedure, OpeningPlan plan, byte[] key, Instant now, OpeningBlock? before)
+    public static async Task<OpeningBlock> ReadAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, OpeningPlan plan, byte[] key, Instant now, OpeningBlock? before)
     {
-        var (facts, histories) = (new Dictionary<FactKey, object?>(), new Dictionary<PersonId, List<MemberRow>>());
-        var block = new OpeningBlock(plan, free, key) { Before = before, Facts = facts, Ahead = new FactsAhead(read, now, facts, histories) };
-        var queries = new List<Query> { new(StepStatements.ReadRegisterVersion.With(), row => block.RegisterVersion = row.Long(0)) };
-        // One by one: a list of keys is looked up in a table that was empty when PostgreSQL made its plan by reading the whole of it.
-        foreach (var (subject, once) in plan.Openings.Select(opening => (block.KeyOf(opening), opening.Occasion is not null)))
-            queries.Add(new((once ? StepStatements.ReadOpening : StepStatements.ReadOpenSubject).With(procedure, subject), row => block.open[Convert.ToHexString(subject)] = row.Case(0)));
-        await read([.. queries]);
-        foreach (var (fact, value) in await FactQueries.ReadAsync(read, [.. plan.Openings.Select(opening => opening.Subject.Person).OfType<PersonId>().Distinct().Select(person => new MemberFact(person, now.Day))], now, histories)) facts[fact] = value;
+        var block = new OpeningBlock(read, plan, free, key, now) { Before = before };
+        await read([new Query(StepStatements.ReadRegisterVersion.With(), row => block.RegisterVersion = row.Long(0))]);
+        foreach (var (fact, value) in await FactQueries.ReadAsync(read, [.. plan.Openings.Select(opening => opening.Subject.Person).OfType<PersonId>().Distinct().Select(person => new MemberFact(person, now.Day))], now, block.histories)) block.Facts[fact] = value;
         return block;
     }
+
+    // One by one: a list of keys is looked up in a table that was empty when PostgreSQL made its plan by reading the whole of it.
+    public Task AskWhoHasOneAsync(Func<Query[], Task> read, string procedure) => Plan.Openings.Count == 0 ? Task.CompletedTask : read([.. Plan.Openings.Select(opening => new Query(
+        (opening.Occasion is not null ? StepStatements.ReadOpening : StepStatements.ReadOpenSubject).With(procedure, KeyOf(opening)), row => open[Convert.ToHexString(KeyOf(opening))] = row.Case(0)))]);
 
     /// <summary>By what the subject is told from all others; hashed once for each opening.</summary>
     public byte[] KeyOf(OpenCase opening) => keys.TryGetValue(opening.Id, out var known) ? known : keys[opening.Id] = StepRows.SubjectKey(opening.Subject, opening.Occasion, key);
@@ -77,8 +78,13 @@ internal sealed class OpeningBlock
     /// <param name="calls">what is written beside the numbers</param>
     public OpeningBlock Decided(IEnumerable<Call> calls)
     {
+        // the block waits for its commit, and needs nothing more of what it was decided by
         Before = null;
-        Calls = calls.Concat(numbers.Select(pair => SetNumber.With(pair.Key.Prefix, pair.Key.Year, pair.Value.Next - 1)));
+        Facts.Clear();
+        histories.Clear();
+        keys.Clear();
+        open.Clear();
+        Calls = [.. calls, .. numbers.Select(pair => SetNumber.With(pair.Key.Prefix, pair.Key.Year, pair.Value.Next - 1))];
         return this;
     }
 
@@ -93,20 +99,4 @@ internal sealed class OpeningBlock
         await session.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)));
         return numbers.Count > 0 && version == RegisterVersion && await Plan.StandsAsync(session.ReadAsync);
     }
-}
-
-/// <summary>For whom cases of one procedure are opened in one commit.</summary>
-internal record OpeningPlan(IReadOnlyList<OpenCase> Openings)
-{
-    /// <summary>What whoever found them has read of the register for all of them.</summary>
-    public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
-
-    /// <summary>Others are at work and need the processor: nothing is decided while these are written.</summary>
-    public bool LeavesRoom { get; init; }
-
-    /// <summary>Whether it is still they, asked within the commit.</summary>
-    public virtual Task<bool> StandsAsync(Func<Query[], Task> read) => Task.FromResult(true);
-
-    /// <summary>What else is written, before and after the cases, once it is known what came of each.</summary>
-    public virtual Task<(IEnumerable<Call> Before, IEnumerable<Call> After)> BesideAsync(Func<Query[], Task> read, IReadOnlyList<RunResult> results) => Task.FromResult<(IEnumerable<Call>, IEnumerable<Call>)>(([], []));
 }

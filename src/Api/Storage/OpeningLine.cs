@@ -9,6 +9,8 @@ internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string
 {
     private Task<OpeningBlock?>? ahead;
     private TPlan? last;
+    // almost nobody has such a case already: that is asked only after a block could not be written as it was decided
+    private volatile bool asks;
 
     /// <returns>null: nobody is left</returns>
     public async Task<OpeningBlock?> OpenAsync()
@@ -18,6 +20,7 @@ internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string
         if (decided is { Plan.Openings.Count: 0 }) return null;
         var written = await runner.OpenTogetherAsync(procedure, decided, async read => await next(read, last, true), cancel);
         last = (TPlan)written.Plan;
+        asks |= written != decided;
         // what is decided already stands on what was not written
         if (written != decided) await DisposeAsync();
         return last.Openings.Count > 0 ? written : null;
@@ -36,7 +39,7 @@ internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string
         try
         {
             var plan = await next(queries => store.ReadAsync(cancel, queries), before is null ? last : (TPlan)before.Plan, false);
-            return await runner.DecideAheadAsync(procedure, plan, before, cancel);
+            return await runner.DecideAheadAsync(procedure, plan, before, asks, cancel);
         }
 #pragma warning disable CA1031 // it asks for what is being written, or the database is away: whoever writes the block finds out
         catch (Exception)

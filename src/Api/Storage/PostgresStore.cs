@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 using NpgsqlTypes;
@@ -23,6 +22,7 @@ internal sealed class PostgresStore : IStore
     private readonly NpgsqlDataSource source;
     private readonly DbContextOptions<PostgresDb> options;
     private readonly ICommandWatch? watch;
+    private long steps;
 
     public PostgresStore(string connectionString, ICommandWatch? watch = null)
     {
@@ -33,6 +33,9 @@ internal sealed class PostgresStore : IStore
     }
 
     public string SkipLocked => " for update skip locked";
+
+    // nobody stands in a queue here: whoever commits a step shares processor and disk with the others
+    public long Waited => Interlocked.Read(ref steps);
 
     public ProceduresDb Open() => new PostgresDb(options);
 
@@ -157,7 +160,7 @@ internal sealed class PostgresStore : IStore
             for (var i = 0; i < call.Values.Length; i++)
             {
                 var column = call.Statement.Columns[i];
-                command.Parameters.Add(call.Statement.TakesLists ? new NpgsqlParameter { NpgsqlDbType = NpgsqlDbType.Array | TypeOf(column), Value = ListOf(column, (object?[])call.Values[i]!) }
+                command.Parameters.Add(call.Statement.ListsOf is not null ? new NpgsqlParameter { NpgsqlDbType = NpgsqlDbType.Array | TypeOf(column), Value = call.Values[i] }
                     : new NpgsqlParameter { NpgsqlDbType = TypeOf(column), Value = Value(call.Values[i]) ?? DBNull.Value });
             }
             batch.BatchCommands.Add(command);
@@ -167,17 +170,6 @@ internal sealed class PostgresStore : IStore
     }
 
     private static object? Value(object? value) => value is CaseId id ? id.Value : Call.Plain(value);
-
-    private static Array ListOf(Column column, object?[] values) => column switch
-    {
-        Column.Case => Array.ConvertAll(values, value => (Guid?)Value(value)),
-        Column.Int => Array.ConvertAll(values, value => (int?)Value(value)),
-        Column.Long => Array.ConvertAll(values, value => Value(value) is { } number ? Convert.ToInt64(number, CultureInfo.InvariantCulture) : (long?)null),
-        Column.Str => Array.ConvertAll(values, value => (string?)Value(value)),
-        Column.Day => Array.ConvertAll(values, value => (DateOnly?)Value(value)),
-        Column.Bytes => Array.ConvertAll(values, value => (byte[]?)Value(value)),
-        Column.Flag => Array.ConvertAll(values, value => (bool?)Value(value)),
-    };
 
     private static NpgsqlDbType TypeOf(Column column) => column switch
     {
@@ -218,7 +210,8 @@ internal sealed class PostgresStore : IStore
 
         public async Task CommitAsync(IEnumerable<Call> calls)
         {
-            var joined = Statement.Join([.. calls]);
+            if (begin != BeginRepeatable) Interlocked.Increment(ref store.steps);
+            var joined = JoinedCalls.Of(calls);
             await store.WriteAsync(connection, began ? joined.Append(Commit) : joined, cancel);
             began = false;
         }

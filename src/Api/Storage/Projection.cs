@@ -66,9 +66,9 @@ internal static class Projection
                 .Select(deadline => RowOf(after, deadline, definition, unitPath))],
             before is null ? [] : [.. before.Deadlines.Keys.Where(id => !after.Deadlines.ContainsKey(id))],
             [.. Mails(after, entry, definition)],
-            [.. entry.Events.OfType<PaperIssued>().Where(issued => !issued.Again).Select(issued => RowOf(after.Id, issued))],
-            [.. entry.Events.OfType<Lapsed>().SelectMany(lapsed => lapsed.Codes)],
-            [.. entry.Events.OfType<WorkItemCompleted>().Where(done => done is { Body: not null, Next: null }).Select(done => MeetingOf(after, entry, done, done.Body!.Value, definition))],
+            [.. entry.Events.Only<PaperIssued>().Where(issued => !issued.Again).Select(issued => RowOf(after.Id, issued))],
+            [.. entry.Events.Only<Lapsed>().SelectMany(lapsed => lapsed.Codes)],
+            [.. entry.Events.Only<WorkItemCompleted>().Where(done => done is { Body: not null, Next: null }).Select(done => MeetingOf(after, entry, done, done.Body!.Value, definition))],
             // a vote that is taken back was no meeting
             entry.Events.Any(@event => @event is TakenBack) ? before?.Last?.Event : null)
         {
@@ -78,7 +78,9 @@ internal static class Projection
 
     /// <summary>The first entry that this one takes back.</summary>
     private static int? TakenBackBy(CaseEntry entry) =>
-        entry.Events.Select(@event => @event switch { TakenBack taken => taken.Before, MigrationUndone undone => undone.Before, _ => null }).FirstOrDefault(before => before is not null)?.Version + 1;
+        entry.Events.FirstOrDefault(@event => BeforeOf(@event) is not null) is { } first ? BeforeOf(first)!.Version + 1 : null;
+
+    private static CaseState? BeforeOf(CaseEvent @event) => @event switch { TakenBack taken => taken.Before, MigrationUndone undone => undone.Before, _ => null };
 
     /// <summary>One that has ended was true until then, unless it began with what was taken back.</summary>
     private static IEnumerable<Deadline> Moved(CaseState? before, CaseState after, bool isTakenBack) =>
@@ -105,7 +107,7 @@ internal static class Projection
     private static IEnumerable<(int Id, WorkItem Item)> Touched(CaseState? before, CaseState after, CaseEntry entry)
     {
         // An item may come and go within one entry; then only its opening event knows it.
-        var opened = entry.Events.OfType<WorkItemOpened>().Select(e => e.Item).Where(item => !after.WorkItems.ContainsKey(item.Id) && before?.WorkItems.ContainsKey(item.Id) != true);
+        var opened = entry.Events.Only<WorkItemOpened>().Select(e => e.Item).Where(item => !after.WorkItems.ContainsKey(item.Id) && before?.WorkItems.ContainsKey(item.Id) != true);
         var gone = before is null ? [] : before.WorkItems.Values.Where(item => !after.WorkItems.ContainsKey(item.Id));
         return after.WorkItems.Values.Concat(gone).Concat(opened).Select(item => (item.Id, item));
     }
@@ -116,7 +118,7 @@ internal static class Projection
 
     private static WorkItemRow RowOf(CaseState after, WorkItem item, bool open, CaseEntry entry, Definition? definition, string unitPath)
     {
-        var done = open ? null : entry.Events.OfType<WorkItemCompleted>().LastOrDefault(e => e.WorkItem == item.Id);
+        var done = open ? null : entry.Events.Only<WorkItemCompleted>().LastOrDefault(e => e.WorkItem == item.Id);
         var deadline = open && item.Deadline is { } id ? after.Deadlines.GetValueOrDefault(id) : null;
         return new WorkItemRow
         {
@@ -161,7 +163,7 @@ internal static class Projection
     };
 
     public static IEnumerable<MailRow> Mails(CaseState after, CaseEntry entry, Definition? definition) =>
-        entry.Events.SelectMany((@event, index) => Mails(after, entry, @event, index, definition));
+        entry.Events.Any(@event => @event is Reminded or NoticeSent or MeetingCalled) ? entry.Events.SelectMany((@event, index) => Mails(after, entry, @event, index, definition)) : [];
 
     private static IEnumerable<MailRow> Mails(CaseState after, CaseEntry entry, CaseEvent @event, int index, Definition? definition) => @event switch
     {
@@ -176,7 +178,7 @@ internal static class Projection
         MeetingCalled called => called.To.DistinctBy(to => to.Person).Select(to => new MailRow(
             string.Create(CultureInfo.InvariantCulture, $"{after.Id}/{entry.Number}.{index}/{to.Person}"), MailKinds.Invitation, after.Id,
             ClassOf(called.Step, after.Class, definition), to.Person, to.Name,
-            new InvitationMail(called with { Reason = called.Reason ?? entry.Events.OfType<WorkItemCompleted>().LastOrDefault()?.Comment }, entry.Number, entry.At))),
+            new InvitationMail(called with { Reason = called.Reason ?? entry.Events.Only<WorkItemCompleted>().LastOrDefault()?.Comment }, entry.Number, entry.At))),
         _ => [],
     };
 }

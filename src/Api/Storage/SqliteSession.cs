@@ -18,6 +18,7 @@ internal sealed class SqliteSession : IDisposable
     private const int LongestWait = 10_000;
     // SQLITE_DBSTATUS_CACHE_WRITE
     private const int PagesWritten = 9;
+    private const int RowsAtOnce = 25;
 
     private readonly SqliteConnection connection;
     private readonly Dictionary<Statement, SqliteCommand> prepared = [];
@@ -69,26 +70,48 @@ internal sealed class SqliteSession : IDisposable
     public int Execute(Call call)
     {
         watch?.Before(call.Statement.Sql);
-        return Run(call);
+        return call.Statement.ListsOf is { } one ? Run(one, call.Values) : Run(call);
     }
 
     private int Run(Call call)
     {
-        if (!writes.TryGetValue(call.Statement, out var prepared))
-        {
-            Check(raw.sqlite3_prepare_v2(connection.Handle, call.Statement.Sql, out var made));
-            // SQLite numbers $2 before $1 where it stands first
-            writes.Add(call.Statement, prepared = new(made, [.. call.Statement.Columns.Select((_, i) => raw.sqlite3_bind_parameter_index(made, Names[i]))], new object?[call.Statement.Columns.Length]));
-        }
-        var (statement, places, bound) = prepared;
+        var (statement, places, bound) = Prepare(call.Statement);
         for (var i = 0; i < call.Values.Length; i++)
         {
             // rows of one table that come one after the other have most in common, and a statement keeps what it was given; bytes may have been changed in their place
-            if (call.Values[i] is not byte[] && Equals(bound[i], call.Values[i])) continue;
+            if (call.Statement.Columns[i] != Column.Bytes && Equals(bound[i], call.Values[i])) continue;
             bound[i] = Unknown;
-            Check(Bind(statement, places[i], Call.Plain(call.Values[i])));
+            Check(SqliteValues.Bind(statement, places[i], Call.Plain(call.Values[i])));
             bound[i] = call.Values[i];
         }
+        return Step(statement);
+    }
+
+    /// <summary>Rows that come column by column. Within one statement SQLite stays where it has put the last key of each index, and the next one mostly follows it.</summary>
+    private int Run(Statement one, object?[] lists)
+    {
+        var (count, touched, row) = (((Array)lists[0]!).Length, 0, 0);
+        for (; row + RowsAtOnce <= count; row += RowsAtOnce)
+        {
+            var (statement, places, _) = Prepare(one.OfRows(RowsAtOnce));
+            for (var column = 0; column < lists.Length; column++)
+                for (var i = 0; i < RowsAtOnce; i++) Check(SqliteValues.Bind(statement, places[i * lists.Length + column], one.Columns[column], (Array)lists[column]!, row + i, row > 0 ? row + i - RowsAtOnce : null));
+            touched += Step(statement);
+        }
+        for (; row < count; row++) touched += Run(one.With([.. lists.Select(list => ((Array)list!).GetValue(row))]));
+        return touched;
+    }
+
+    private Prepared Prepare(Statement statement)
+    {
+        if (writes.TryGetValue(statement, out var prepared)) return prepared;
+        Check(raw.sqlite3_prepare_v2(connection.Handle, statement.Sql, out var made));
+        // SQLite numbers $2 before $1 where it stands first
+        return writes[statement] = new(made, [.. statement.Columns.Select((_, i) => raw.sqlite3_bind_parameter_index(made, Names[i]))], new object?[statement.Columns.Length]);
+    }
+
+    private int Step(sqlite3_stmt statement)
+    {
         var result = raw.sqlite3_step(statement);
         if (result is not (raw.SQLITE_DONE or raw.SQLITE_ROW))
         {
@@ -105,11 +128,13 @@ internal sealed class SqliteSession : IDisposable
 
     /// <summary>Brings pages of the log to their places: all of them, or as many as others leave it within that time. What it cannot bring is as safe in the log.</summary>
     /// <param name="wait">milliseconds</param>
-    public void Checkpoint(int mode, int wait)
+    /// <returns>false: somebody was in the way</returns>
+    public bool Checkpoint(int mode, int wait)
     {
         _ = raw.sqlite3_busy_timeout(connection.Handle, wait);
-        _ = raw.sqlite3_wal_checkpoint_v2(connection.Handle, "main", mode, out _, out _);
+        var result = raw.sqlite3_wal_checkpoint_v2(connection.Handle, "main", mode, out _, out _);
         _ = raw.sqlite3_busy_timeout(connection.Handle, LongestWait);
+        return result == raw.SQLITE_OK;
     }
 
     public void Execute(string sql)
@@ -140,20 +165,6 @@ internal sealed class SqliteSession : IDisposable
         watch?.Before(call.Statement.Sql);
         return command;
     }
-
-    private static int Bind(sqlite3_stmt statement, int at, object? value) => value switch
-    {
-        null => raw.sqlite3_bind_null(statement, at),
-        string text => raw.sqlite3_bind_text(statement, at, text),
-        int number => raw.sqlite3_bind_int(statement, at, number),
-        long number => raw.sqlite3_bind_int64(statement, at, number),
-        bool flag => raw.sqlite3_bind_int(statement, at, flag ? 1 : 0),
-        byte[] { Length: 0 } => raw.sqlite3_bind_zeroblob(statement, at, 0),
-        byte[] bytes => raw.sqlite3_bind_blob(statement, at, bytes),
-        CaseId id => raw.sqlite3_bind_blob(statement, at, id.Value.ToByteArray(bigEndian: true)),
-        DateOnly day => raw.sqlite3_bind_text(statement, at, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)),
-        _ => throw new InvalidOperationException($"No column holds a {value.GetType().Name}."),
-    };
 
     private void Check(int result)
     {

@@ -13,9 +13,6 @@ internal enum Column { Case, Int, Long, Str, Day, Bytes, Flag }
 internal sealed class Statement(string sql, params Column[] columns)
 {
     private const string Values = "values (";
-    private static readonly int[] Sizes = [8, 4, 2];
-    /// <summary>So many rows go as lists; to make and to plan these is not worth it for fewer.</summary>
-    private const int Many = 24;
 
     private readonly ConcurrentDictionary<int, Statement> joined = new();
     private Statement? listed;
@@ -24,61 +21,28 @@ internal sealed class Statement(string sql, params Column[] columns)
     public Column[] Columns { get; } = columns;
     /// <summary>Puts one row and asks for no other, and could put several: nothing but the list of values speaks of parameters.</summary>
     public bool PutsRow { get; init; }
-    /// <summary>Puts any number of rows: each parameter is the list of what stands in its column. Only PostgreSQL has such.</summary>
-    public bool TakesLists { get; private init; }
+    /// <summary>Puts any number of that statement's rows: each parameter is the array of what stands in its column. The words are PostgreSQL's; SQLite is given the rows.</summary>
+    public Statement? ListsOf { get; private init; }
 
     public Call With(params object?[] values) =>
         values.Length == Columns.Length ? new Call(this, values) : throw new ArgumentException($"{values.Length} values for {Columns.Length} parameters: {Sql}");
 
-    /// <summary>
-    /// The same with rows that are put one after the other: those of one table go in one statement, for PostgreSQL opens a table and its indexes anew for each. Whatever else
-    /// stands between them keeps its place.
-    /// </summary>
-    public static IEnumerable<Call> Join(IReadOnlyList<Call> calls)
-    {
-        for (var at = 0; at < calls.Count;)
-        {
-            var end = at;
-            while (end < calls.Count && calls[end].Statement.PutsRow) end++;
-            foreach (var rows in calls.Skip(at).Take(end - at).GroupBy(call => call.Statement))
-                foreach (var joined in rows.Key.Joined([.. rows])) yield return joined;
-            if (end < calls.Count) yield return calls[end];
-            at = end + 1;
-        }
-    }
-
-    private IEnumerable<Call> Joined(Call[] rows)
-    {
-        if (rows.Length >= Many)
-        {
-            yield return OfLists().With([.. Columns.Select((_, column) => Array.ConvertAll(rows, row => row.Values[column]))]);
-            yield break;
-        }
-        for (var at = 0; at < rows.Length;)
-        {
-            // few sizes: each is a statement that every connection prepares
-            var size = Array.Find(Sizes, size => size <= rows.Length - at);
-            yield return size == 0 ? rows[at] : OfRows(size).With([.. rows.Skip(at).Take(size).SelectMany(call => call.Values)]);
-            at += Math.Max(size, 1);
-        }
-    }
-
-    private Statement OfLists()
+    public Statement OfLists()
     {
         if (listed is not null) return listed;
         var (begin, end) = Place();
-        return listed = new Statement($"{Sql[..begin]}select * from unnest({string.Join(", ", Columns.Select((_, at) => $"${at + 1}"))}){Sql[end..]}", Columns) { TakesLists = true };
+        return listed = new Statement($"{Sql[..begin]}select * from unnest({string.Join(", ", Columns.Select((_, at) => $"${at + 1}"))}){Sql[end..]}", Columns) { ListsOf = this };
     }
 
-    /// <summary>Where the row stands.</summary>
-    private (int Begin, int End) Place() => Sql.IndexOf(Values, StringComparison.Ordinal) is var begin ? (begin, Sql.IndexOf(')', begin) + 1) : default;
-
-    private Statement OfRows(int count) => joined.GetOrAdd(count, count =>
+    public Statement OfRows(int count) => joined.GetOrAdd(count, count =>
     {
         var (begin, end) = Place();
         var rows = Enumerable.Range(0, count).Select(row => $"({string.Join(", ", Enumerable.Range(row * Columns.Length + 1, Columns.Length).Select(number => $"${number}"))})");
         return new Statement($"{Sql[..begin]}values {string.Join(", ", rows)}{Sql[end..]}", [.. Enumerable.Repeat(Columns, count).SelectMany(columns => columns)]);
     });
+
+    /// <summary>Where the row stands.</summary>
+    private (int Begin, int End) Place() => Sql.IndexOf(Values, StringComparison.Ordinal) is var begin ? (begin, Sql.IndexOf(')', begin) + 1) : default;
 }
 
 /// <summary>A statement and its values: our own types or plain ones.</summary>

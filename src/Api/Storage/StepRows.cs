@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Procedures.Api.Storage.Tables;
@@ -39,7 +38,7 @@ internal sealed class StepRows
     public void AddCase(CaseState? before, CaseState after, string unitPath, bool moved)
     {
         var state = after.IsClosed || after.Version == 1 ? null : Packed.Of(CaseJson.WriteUtf8(after));
-        var digest = after.IsClosed ? SHA256.HashData(CaseJson.WriteUtf8(after)) : null;
+        var digest = after.IsClosed ? Hashes.Of(CaseJson.WriteUtf8(after)) : null;
         var faults = after.Faults.Count();
         if (before is null)
         {
@@ -77,7 +76,7 @@ internal sealed class StepRows
         foreach (var mail in rows.Mails)
             calls.Add(StepStatements.QueueMail.With(mail.Key, mail.Kind, mail.CaseId, mail.Class, mail.Person, mail.Name, entry.Number, entry.At, real));
         // only who typed a number that is held takes it: for everybody else it is another's
-        var held = entry.Events.OfType<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number).ToHashSet();
+        var held = entry.Events.Only<PaperIssued>().Where(issued => issued.Held).Select(issued => issued.Paper.Number);
         foreach (var paper in rows.Papers)
         {
             if (held.Contains(paper.Number)) calls.Add(StepStatements.EndHold.With(paper.Issuer, paper.Series, paper.Book, paper.Serial));
@@ -136,21 +135,21 @@ internal sealed class StepRows
     /// <summary>What the completed forms say by which a person is told from all others, hashed like the subject: one open case each.</summary>
     public static ImmutableArray<(string Field, byte[] Key)> Identities(Accepted accepted, Definition definition, byte[] key) =>
     [
-        .. from done in accepted.Events.OfType<WorkItemCompleted>()
+        .. from done in accepted.Events.Only<WorkItemCompleted>()
            where definition.Nodes.GetValueOrDefault(done.Step) is HumanStep && done.Data.ValueKind == JsonValueKind.Object
            from field in definition.Step(done.Step).Fields
            where field.Identity && done.Data.TryGetProperty(field.Id, out var value) && value.ValueKind == JsonValueKind.String && value.GetString()!.Trim().Length > 0
            let number = string.Concat(done.Data.GetProperty(field.Id).GetString()!.Where(char.IsLetterOrDigit)).ToUpperInvariant()
            where !Nobodys.Contains(number)
-           select (field.Id, HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{done.Step}.{field.Id}|{number}"))),
+           select (field.Id, Hashes.Keyed(key, Encoding.UTF8.GetBytes($"{done.Step}.{field.Id}|{number}"))),
     ];
 
     /// <summary>For what a subject has a case once: itself, with the period and the values that its opening names.</summary>
     public static byte[] SubjectKey(Subject subject, Occasion? occasion, byte[] key) =>
-        occasion is null ? SubjectKey(subject, key) : HMACSHA256.HashData(key, (byte[])[.. SubjectKey(subject, key), .. Encoding.UTF8.GetBytes(occasion.Key)]);
+        occasion is null ? SubjectKey(subject, key) : Hashes.Keyed(key, SubjectKey(subject, key), Encoding.UTF8.GetBytes(occasion.Key));
 
     /// <summary>Who may have one open case of a procedure: a member is his number, an applicant (whose number may be new) his name, with its marks, and date of birth.</summary>
-    public static byte[] SubjectKey(Subject subject, byte[] key) => HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(subject switch
+    public static byte[] SubjectKey(Subject subject, byte[] key) => Hashes.Keyed(key, Encoding.UTF8.GetBytes(subject switch
     {
         { Kind: Subject.Applicant } => string.Create(CultureInfo.InvariantCulture, $"named|{SameWords.Of(subject.Name)}|{subject.Facts.BirthDate:yyyy-MM-dd}"),
         { Person: { } person } => $"person|{person}",

@@ -40,18 +40,16 @@ internal static class SubCaseStatements
     // the first column is the same for all procedures
     private const string Key = "case when opens = 0 or counted = '' then counted else cast(opens as varchar(10)) || ':' || counted end as counted";
 
-    private static readonly string Numbers = NumbersOf([.. Enumerable.Range(0, Single + Campaign.MostMilestones * 2 + 2)]);
+    private static readonly string Numbers = NumbersTo(Single + Campaign.MostMilestones * 2 + 1);
 
-    private static string NumbersOf(params int[] numbers) => string.Join(" union all ", numbers.Select((number, at) => at == 0 ? $"select {number} as i" : $"select {number}"));
-
-    private static Statement Count(int sign, string which, params Column[] columns) => Count(sign, which, Numbers, columns);
+    private static string NumbersTo(int last) => string.Join(" union all ", Enumerable.Range(0, last + 1).Select(number => number == 0 ? "select 0 as i" : $"select {number}"));
 
     // whoever waits for his case has nothing but a state, and may have been added: at a launch that is most of all rows
-    private static Statement Count(int sign, string which, string numbers, Column[] columns) => new(
+    private static Statement Count(int sign, string which, params Column[] columns) => new(
         $"""
         insert into sub_case_counts (parent, step, organisation, counted, n)
         select parent, step, grassroots, counted, cast({sign} * count(*) as integer) from
-        (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({numbers}) k where {which} and (k.i <= 2 or s.state <> 'planned')) two where counted is not null) one
+        (select parent, step, grassroots, {Key} from (select s.parent, s.step, s.grassroots, s."row" >> 32 as opens, {Counted} as counted from sub_cases s cross join ({Numbers}) k where {which} and (k.i <= 2 or s.state <> 'planned')) two where counted is not null) one
         where counted is not null group by parent, step, grassroots, counted order by parent, step, grassroots, counted
         on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
         """, columns);
@@ -69,8 +67,17 @@ internal static class SubCaseStatements
         """, Case, Str, Int, Str, Int) { PutsRow = true };
 
     public static readonly Statement CountUnit = Count(1, OfUnit, Case, Str), UncountUnit = Count(-1, OfUnit, Case, Str);
-    /// <summary>A scope that has just been laid down: whoever is in it is planned, or has a reason for having no case.</summary>
-    public static readonly Statement CountLaid = Count(1, OfAll, NumbersOf(0, 1, 4), [Case, Str]);
+
+    /// <summary>A scope that has just been laid down: whoever is in it is planned, or has a reason for having no case. Rows that are alike are taken together first, for everybody who writes waits for this.</summary>
+    public static readonly Statement CountLaid = new(
+        $"""
+        insert into sub_case_counts (parent, step, organisation, counted, n)
+        select $1, $2, grassroots, counted, cast(sum(n) as integer) from (select grassroots, n, {Key} from
+        (select grassroots, opens, n, case k.i when 0 then '' when 1 then state when 2 then case when state = 'excluded' then 'x.' || coalesce(reason, '') end end as counted from
+        (select grassroots, "row" >> 32 as opens, state, reason, count(*) as n from sub_cases s where {OfAll} group by 1, 2, 3, 4) alike cross join ({NumbersTo(2)}) k) two where counted is not null) one
+        where true group by grassroots, counted order by grassroots, counted
+        on conflict (parent, step, organisation, counted) do update set n = sub_case_counts.n + excluded.n
+        """, Case, Str);
 
     /// <summary>The same of a unit, read and not written: for those below the grassroots organisations, of which no sums are kept.</summary>
     public static readonly Statement Within = new(

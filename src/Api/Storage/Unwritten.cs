@@ -21,11 +21,11 @@ internal sealed class Unwritten(IReadOnlySet<string> issued)
 
     public void Add(Accepted accepted)
     {
-        var (state, effects) = (accepted.State, accepted.Events.OfType<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray());
+        var (state, effects) = (accepted.State, accepted.Events.Only<RegisterChanged>().SelectMany(changed => changed.Effects).ToArray());
         cases.Add(state.Id);
         procedures.Add(state.Procedure);
         if (state.Subject.Person is { } about) subjects.Add(about);
-        foreach (var paper in accepted.Events.OfType<PaperIssued>())
+        foreach (var paper in accepted.Events.Only<PaperIssued>())
         {
             // each issuer counts for himself: two cells have a number 1 each
             var name = $"{paper.Paper.Issuer}/{paper.Series}/{paper.Paper.Number}";

@@ -41,6 +41,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             await host.InitializeAsync();
             await VerifiesAsync(host);
             await EveryCaseIsReadAsync(host);
+            (await Faults.FaultHost.CountAsync(host.Factory.Services.GetRequiredService<IStore>(), "select count(*) from open_subjects join openings using (procedure, subject_key)")).ShouldBe(0, "one row says that a period has its case");
             // what opened by itself goes on
             (await host.Factory.Services.GetRequiredService<FirstDays>().AllAsync())["recognition"].ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
             await WorkGoesOnAsync(host);

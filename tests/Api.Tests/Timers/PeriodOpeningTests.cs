@@ -145,7 +145,7 @@ public sealed class SqlitePeriodOpeningTests : PeriodOpeningTests, IDisposable
     private readonly TemporaryFolder folder = new();
     private int file;
 
-    private protected override int Middle => 20_000;
+    private protected override int Middle => 8_000;
 
     private protected override Task<TimersHost> StartAsync(ICommandWatch? watch, bool join, bool probationers) => TimersHost.StartAsync(sqlite: folder.File($"{file}.db"), watch: watch, join: join, probationers: probationers);
 

@@ -32,12 +32,26 @@ internal static class RatingBenchmark
                 await host.Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")), publish: true);
             campaign = await LaunchAsync(host);
         }
-        var equal = await databases.CopyAsync(database);
-        await AloneAsync(databases, database, campaign);
+        var (first, equal) = (await databases.CopyAsync(database), await databases.CopyAsync(database));
+        await AloneAsync(databases, database, campaign, await FirstAsync(databases, first));
         await BesideAsync(databases, equal);
     }
 
-    private static async Task AloneAsync(Databases databases, Database database, CaseId campaign)
+    /// <summary>While the program is still being compiled for it, which an office's host that has run for weeks is not.</summary>
+    private static async Task<TimeSpan> FirstAsync(Databases databases, Database database)
+    {
+        TimeSpan took;
+        await using (var host = await Host.StartAsync(database))
+        {
+            var started = Stopwatch.GetTimestamp();
+            await host.Get<Launching>().RunAsync();
+            took = Stopwatch.GetElapsedTime(started);
+        }
+        await databases.SettleAsync(database);
+        return took;
+    }
+
+    private static async Task AloneAsync(Databases databases, Database database, CaseId campaign, TimeSpan first)
     {
         await using var host = await Host.StartAsync(database);
         var (before, most) = (GC.GetTotalMemory(forceFullCollection: true), 0L);
@@ -45,7 +59,7 @@ internal static class RatingBenchmark
         int opened;
         using (new Timer(_ => most = Math.Max(most, GC.GetTotalMemory(false)), null, 0, 50)) opened = await host.Get<Launching>().RunAsync();
         Limits.Row($"{Table.Count(opened)} ratings launched, of {Table.Count(Host.Province.MemberCount)} members and of organisations, scope and counts included", databases, Stopwatch.GetElapsedTime(started).TotalSeconds, databases is SqliteDatabases ? 15 : 25, "s",
-            $"CPU of process / server {(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0} s; heap before {Table.Size(before)}, most {Table.Size(most)}");
+            $"the first launch of the process {first.TotalSeconds:0.0} s; CPU of process / server {(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0} s; heap before {Table.Size(before)}, most {Table.Size(most)}");
 
         var reads = host.Get<CampaignQueries>();
         var viewer = ViewerOf(Roles.ProvincialOrganisationOfficer, host);

@@ -40,7 +40,7 @@ internal sealed class PostgresLimit(Database database, Trace trace) : Contender
             read = Batch(
                 ("begin", []),
                 ($"select {StoredCases.Of("cases")}, version, head, (select version from register_version where id = 1) from cases where id = $1", [Column.Case]));
-            commits = [.. trace.Commits.Select(calls => Statement.Join(calls).ToArray())];
+            commits = [.. trace.Commits.Select(calls => JoinedCalls.Of(calls).ToArray())];
             writes = [.. commits.Select(calls => Batch([.. calls.Select(call => (call.Statement.Sql, call.Statement.Columns)), ("commit", [])]))];
         }
 

@@ -1,0 +1,28 @@
+using Procedures.Api.Cases;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage;
+
+/// <summary>For whom cases of one procedure are opened in one commit. It is decided once.</summary>
+internal abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
+{
+    public IReadOnlyList<OpenCase> Openings => openings;
+
+    /// <summary>What whoever found them has read of the register for all of them.</summary>
+    public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
+
+    /// <summary>Others are at work and need the processor: nothing is decided while these are written.</summary>
+    public bool LeavesRoom { get; init; }
+
+    /// <summary>What else is written before the cases, once it is known what came of each.</summary>
+    public virtual IEnumerable<Call> Before => [];
+
+    /// <summary>The same after them.</summary>
+    public virtual IEnumerable<Call> After => [];
+
+    /// <summary>Whether it is still they, asked within the commit.</summary>
+    public virtual Task<bool> StandsAsync(Func<Query[], Task> read) => Task.FromResult(true);
+
+    /// <summary>What came of one of the openings; they are told in their order.</summary>
+    public abstract Task NoteAsync(Func<Query[], Task> read, int index, RunResult result);
+}
