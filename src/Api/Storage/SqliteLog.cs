@@ -17,9 +17,10 @@ internal sealed class SqliteLog : IDisposable
 
     private readonly SqliteSession session;
     private readonly AutoResetEvent waiting = new(false);
+    private readonly Lock bringing = new();
     private readonly Thread thread;
     private volatile bool closed;
-    // pages that were written since some were brought last; and since the log was begun anew, or that was tried
+    // pages that were written since some were brought last; and since the log was begun anew
     private int left, length;
 
     /// <param name="session">its own: no other thread uses it</param>
@@ -36,8 +37,8 @@ internal sealed class SqliteLog : IDisposable
         length += pages;
         if (length >= Most)
         {
-            length = 0;
-            writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, LongestWait);
+            // SQLite turns away whoever comes while another brings pages; a reader who was in the way is looked for again soon
+            lock (bringing) length = writer.Checkpoint(raw.SQLITE_CHECKPOINT_RESTART, LongestWait) ? 0 : Most - Enough;
             Volatile.Write(ref left, 0);
         }
         else if (Interlocked.Add(ref left, pages) >= Enough)
@@ -58,6 +59,7 @@ internal sealed class SqliteLog : IDisposable
 
     private void Work()
     {
-        while (waiting.WaitOne() && !closed) session.Checkpoint(raw.SQLITE_CHECKPOINT_PASSIVE, 0);
+        while (waiting.WaitOne() && !closed)
+            lock (bringing) session.Checkpoint(raw.SQLITE_CHECKPOINT_PASSIVE, 0);
     }
 }

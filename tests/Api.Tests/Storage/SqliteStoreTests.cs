@@ -109,6 +109,27 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
     }
 
     [Fact]
+    public async Task A_log_in_which_somebody_read_when_it_was_to_be_begun_anew_does_not_grow_as_much_again()
+    {
+        using var folder = new TemporaryFolder();
+        await using var own = new SqliteStore(folder.File("own.db"));
+        await own.MigrateAsync(default);
+        var put = new Statement("insert into settings (name, value) values ('long', $1) on conflict (name) do update set value = excluded.value", Column.Str);
+        using var reader = new SqliteSession($"Data Source={own.File};Pooling=false");
+        async Task WriteAsync(int megabytes)
+        {
+            for (var i = 0; i < megabytes / 2; i++) await own.WriteAsync([put.With(new string((char)('a' + i % 2), 2_000_000))], default);
+        }
+
+        reader.Execute("begin; select count(*) from settings");
+        await WriteAsync(72);
+        reader.Execute("commit");
+        await WriteAsync(60);
+
+        new FileInfo(folder.File("own.db-wal")).Length.ShouldBeInRange(64_000_000, 90_000_000);
+    }
+
+    [Fact]
     public async Task A_commit_is_on_the_disk_before_anybody_is_answered()
     {
         await using var connection = new SqliteConnection($"Data Source={store.File};Mode=ReadOnly;Pooling=False");
