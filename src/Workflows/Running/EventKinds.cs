@@ -8,8 +8,10 @@ public static class EventKinds
     public static ImmutableArray<T> Only<T>(this ImmutableArray<CaseEvent> events) where T : CaseEvent
     {
         ImmutableArray<T>.Builder? found = null;
+        // no kind of event has kinds of its own
+        var kind = typeof(T);
         foreach (var @event in events)
-            if (@event is T one) (found ??= ImmutableArray.CreateBuilder<T>()).Add(one);
+            if (@event.GetType() == kind) (found ??= ImmutableArray.CreateBuilder<T>()).Add((T)@event);
         return found?.DrainToImmutable() ?? [];
     }
 }
