@@ -32,7 +32,7 @@ internal interface IStore : IAsyncDisposable
     {
     }
 
-    /// <summary>How many have had to wait so far until others had written: while it grows, whoever writes a great deal writes less at a time.</summary>
+    /// <summary>How many have had to share the database with others so far: while it grows, whoever writes a great deal writes less at a time.</summary>
     long Waited => 0;
 
     /// <summary>For queries only.</summary>

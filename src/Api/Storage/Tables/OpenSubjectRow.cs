@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata.Builders;
 
 namespace Procedures.Api.Storage.Tables;
 
-/// <summary>Who has an open case of a procedure, as a keyed hash: two open cases about one person cannot both be written.</summary>
+/// <summary>Who has an open case of a procedure, as a keyed hash: two open cases about one person cannot both be written. Of a case that has an <see cref="OpeningRow"/> that one sees to it.</summary>
 internal sealed class OpenSubjectRow
 {
     public required string Procedure { get; init; }
