@@ -25,6 +25,8 @@ public sealed class Launching : IDisposable
     private const int Few = 25;
     // between small commits it rests so many times as long as it has worked: its pages and its garbage hold up whoever comes next
     private const int Rests = 2;
+    // milliseconds: a commit that had to wait itself has not worked all that time
+    private const int LongestRest = 100;
     // so many small commits without anybody waiting, about a second, and nobody is taken to be at work
     private const int Quiet = 50;
     // so many cases change which way a database reads its tables, and ten times as many do so again
@@ -131,7 +133,7 @@ public sealed class Launching : IDisposable
             var began = Stopwatch.GetTimestamp();
             if (await line.OpenAsync() is not { } block) return (opened, true);
             opened += block.Count;
-            if (block.Plan.LeavesRoom) await Task.Delay(Stopwatch.GetElapsedTime(began) * Rests, CancellationToken.None);
+            if (block.Plan.LeavesRoom) await Task.Delay(TimeSpan.FromMilliseconds(Math.Min(Stopwatch.GetElapsedTime(began).TotalMilliseconds * Rests, LongestRest)), CancellationToken.None);
             if (opened < measured) continue;
             await store.MeasureGrownAsync(cancel);
             measured *= 10;
