@@ -72,16 +72,6 @@ public sealed class DenouncerTests
         return found.ToImmutable();
     }
 
-    /// <summary>What packed texts say; all else as it lies there.</summary>
-    private static string Opened(byte[] stored)
-    {
-        try
-        {
-            return Encoding.UTF8.GetString(stored is [1, ..] ? Packed.Open(stored) : stored);
-        }
-        catch (ZstdSharp.ZstdException)
-        {
-            return Encoding.UTF8.GetString(stored);
-        }
-    }
+    /// <summary>What packed texts say, with whichever dictionary; all else as it lies there.</summary>
+    private static string Opened(byte[] stored) => Encoding.UTF8.GetString(stored is [_, 0x28, 0xB5, 0x2F, 0xFD, ..] ? Packed.Open(stored) : stored);
 }
