@@ -17,7 +17,7 @@ internal sealed record StoredCampaign(CaseId Id, string Step, string Name, strin
 
 /// <summary>Somebody in a scope for whom a case is still to be opened.</summary>
 /// <param name="UnitPath">where he was when the scope was laid down, or moved last</param>
-internal sealed record PlannedRow(long Row, OrganisationId Organisation, PersonId? Person, string UnitPath, OrganisationId Grassroots, bool Added);
+internal readonly record struct PlannedRow(long Row, OrganisationId Organisation, PersonId? Person, string UnitPath, OrganisationId Grassroots, bool Added);
 
 /// <summary>The tables of campaigns. What a board shows is read here and never out of a case.</summary>
 internal sealed class CampaignStore(IStore store)
@@ -60,8 +60,9 @@ internal sealed class CampaignStore(IStore store)
     private static readonly Statement[] ReadWaiting = [.. Enumerable.Range(1, Campaign.MostMilestones).Select(n => new Statement(
         $"select due_{n}, organisation, count(*) from sub_cases where parent = $1 and step = $2 and state in ('open', 'done') and reached_{n} is null and due_{n} is not null group by due_{n}, organisation order by due_{n}, organisation", Case, Str))];
 
-    private static readonly string[] ScopeColumns = ["parent", "step", "\"row\"", "organisation", "person", "unit_path", "grassroots", "state", "added", "late", "reason"];
-    private static readonly Column[] ScopeTypes = [Case, Str, Long, Int, Int, Str, Int, Str, Flag, Flag, Str];
+    private static readonly Statement Lay = new(
+        "insert into sub_cases (parent, step, \"row\", organisation, person, unit_path, grassroots, state, added, late, reason) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
+        Case, Str, Long, Int, Int, Str, Int, Str, Flag, Flag, Str) { PutsRow = true };
 
     // whom somebody is taking out of the scope just now is looked at again later
     private readonly Statement holdPlanned = new($"{ReadPlanned.Sql}{store.SkipLocked}", ReadPlanned.Columns);
@@ -106,11 +107,15 @@ internal sealed class CampaignStore(IStore store)
     {
         // many are of one cell
         var places = new Dictionary<OrganisationId, (string Path, OrganisationId Grassroots)>();
-        return store.ImportAsync([new ImportTable("sub_cases", ScopeColumns, ScopeTypes, block.Select(one => new object?[]
-        {
+        var calls = JoinedCalls.Of(block.Select(one => Lay.With(
             campaign.Id, campaign.Step, one.Key.Row, one.Organisation, one.Person, PlaceOf(one.Organisation).Path, PlaceOf(one.Organisation).Grassroots,
-            one.Excluded is null ? SubCaseRow.Planned : SubCaseRow.Excluded, false, false, one.Excluded,
-        }))], cancel);
+            one.Excluded is null ? SubCaseRow.Planned : SubCaseRow.Excluded, false, false, one.Excluded)));
+        // a scope that is not complete is laid down anew
+        return store.RunRepeatableAsync(async session =>
+        {
+            await session.CommitAsync(calls);
+            return true;
+        }, cancel);
 
         (string Path, OrganisationId Grassroots) PlaceOf(OrganisationId organisation) =>
             places.TryGetValue(organisation, out var place) ? place : places[organisation] = (directory.PathAt(organisation, today), SubCaseCalls.GrassrootsOf(organisation, directory, today));

@@ -131,9 +131,9 @@ public sealed class Launching : IDisposable
         while (!cancel.IsCancellationRequested && await campaigns.StateAsync(campaign, cancel) == CampaignRow.Opening)
         {
             var began = Stopwatch.GetTimestamp();
-            if (await line.OpenAsync() is not { } block) return (opened, true);
-            opened += block.Count;
-            if (block.Plan.LeavesRoom) await Task.Delay(TimeSpan.FromMilliseconds(Math.Min(Stopwatch.GetElapsedTime(began).TotalMilliseconds * Rests, LongestRest)), CancellationToken.None);
+            if (await line.OpenAsync() is not var (count, plan)) return (opened, true);
+            opened += count;
+            if (plan.LeavesRoom) await Task.Delay(TimeSpan.FromMilliseconds(Math.Min(Stopwatch.GetElapsedTime(began).TotalMilliseconds * Rests, LongestRest)), CancellationToken.None);
             if (opened < measured) continue;
             await store.MeasureGrownAsync(cancel);
             measured *= 10;

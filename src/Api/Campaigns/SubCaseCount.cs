@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.InteropServices;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Tables;
 using Procedures.Campaigns;
@@ -13,22 +12,27 @@ namespace Procedures.Api.Campaigns;
 /// </summary>
 internal sealed class SubCaseCount(CaseId parent, string step)
 {
-    private readonly Dictionary<(OrganisationId Organisation, string Counted), int> changes = [];
+    // neighbours are mostly counted alike: where is worked out once for all of them
+    private readonly List<(SubCaseRow Before, SubCaseRow After, int Count)> runs = [];
 
     public void Change(SubCaseRow before, SubCaseRow after)
     {
-        Add(before, -1);
-        Add(after, 1);
+        if (runs is [.., var last] && AreAlike(last.Before, before) && AreAlike(last.After, after)) runs[^1] = last with { Count = last.Count + 1 };
+        else runs.Add((before, after, 1));
     }
 
     /// <summary>In their order, and each commune's number of rows even where it stays: two who count in the same communes come one after the other.</summary>
-    public IEnumerable<Call> Calls => changes.Where(one => one.Value != 0 || one.Key.Counted.Length == 0)
+    public IEnumerable<Call> Calls => runs.SelectMany(run => Changes(run.Before, -run.Count).Concat(Changes(run.After, run.Count))).AggregateBy(one => one.Key, 0, (sum, one) => sum + one.By)
+        .Where(one => one.Value != 0 || one.Key.Counted.Length == 0)
         .OrderBy(one => one.Key.Organisation.Value).ThenBy(one => one.Key.Counted, StringComparer.Ordinal).Select(one => SubCaseStatements.AddCount.With(parent, step, one.Key.Organisation, one.Key.Counted, one.Value));
 
-    private void Add(SubCaseRow row, int sign)
-    {
-        foreach (var counted in Of(row).Prepend("")) CollectionsMarshal.GetValueRefOrAddDefault(changes, (row.Grassroots, counted), out _) += sign;
-    }
+    private static IEnumerable<((OrganisationId Organisation, string Counted) Key, int By)> Changes(SubCaseRow row, int by) => Of(row).Prepend("").Select(counted => ((row.Grassroots, counted), by));
+
+    /// <summary>In all that <see cref="Of"/> looks at.</summary>
+    private static bool AreAlike(SubCaseRow one, SubCaseRow other) =>
+        (one.Grassroots, ScopeKey.Of(one.Row).Opens, one.State, one.Reason, one.Added, one.Result, one.Late, one.NextDue, one.Structure, one.UndoneBy)
+        == (other.Grassroots, ScopeKey.Of(other.Row).Opens, other.State, other.Reason, other.Added, other.Result, other.Late, other.NextDue, other.Structure, other.UndoneBy)
+        && one.Milestones.AsSpan().SequenceEqual(other.Milestones.AsSpan());
 
     /// <summary>Where a row is counted, in front of it the number of its procedure.</summary>
     private static IEnumerable<string> Of(SubCaseRow row)

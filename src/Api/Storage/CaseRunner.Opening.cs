@@ -18,18 +18,18 @@ public sealed partial class CaseRunner
             var (opening, known) = await Subjects.PrepareAsync(store, command, samePerson, cancel);
             return await store.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
             {
-                var (result, write) = await OpenAsync(session.ReadAsync, NumbersOf(session), procedure, opening, idempotency, known: known, another: samePerson == false);
-                if (write is not null) await session.CommitAsync((await write()).Calls);
+                var (result, rows) = await OpenAsync(session.ReadAsync, NumbersOf(session), procedure, opening, idempotency, known: known, another: samePerson == false);
+                if (rows is not null) await session.CommitAsync(rows.Calls);
                 return result;
             }), alone: true, cancel);
         }, cancel, lost: () => lost = true);
     }
 
-    /// <summary>What came of it, and what makes the rows to write; null when there is nothing to write.</summary>
+    /// <summary>What came of it, and the rows to write; null when there is nothing to write.</summary>
     /// <param name="number">takes the next one of a year</param>
     /// <param name="known">who may be the applicant, and has to be asked about</param>
     /// <param name="another">somebody has said that the applicant is another than those of his name and birthday</param>
-    private async Task<(RunResult Result, Func<Task<StepRows>>? Write)> OpenAsync(
+    private async Task<(RunResult Result, StepRows? Rows)> OpenAsync(
         Func<Query[], Task> read, Func<string, int, Task<int>> number, string procedure, OpenCase command, Idempotency? idempotency, OpeningBlock? block = null, PersonId? known = null, bool another = false)
     {
         long version = 0;
@@ -49,16 +49,16 @@ public sealed partial class CaseRunner
         else if (definition.Start.Openings.IsEmpty && other is not null && !another) return (new RunResult.Refused(command.Subject.Kind switch { Subject.Applicant => MayBeOpen, Subject.Member => AlreadyOpen, _ => AlreadyOpenThere }, other), null);
         if (known is not null) return (new RunResult.Refused(MayBeKnown, Known: known), null);
 
-        var now = clock.Now;
+        var now = block?.Now ?? clock.Now;
         var facts = current.Facts();
-        var loader = new FactLoader(read, now) { Case = command.Id, Known = block?.Facts, Noted = block?.Plan.Noted, Unwritten = block?.Before?.Unwritten, TakeNumber = number };
+        var loader = new FactLoader(read, now) { Case = command.Id, Known = block?.Facts, Noted = block?.Plan.Noted, Unwritten = block?.Earlier, TakeNumber = number };
         // Every opening asks for these: given beforehand, the engine need not begin again for each.
         if (command.Subject is { Kind: Subject.Member, Person: { } member }) await loader.AddAsync(facts, [new MemberFact(member, now.Day)]);
         await loader.AddAsync(facts, [new CaseNumberFact(definition.Prefix, now.Day.Year)]);
         var (foreseen, at, asker) = (loader.Asked.Count, AskedAt.Opening(definition.VersionId), Asker.Of(command, current.Directory, now.Day));
-        block?.Ahead.Give(at, asker, facts, block.Before?.Unwritten);
+        block?.Ahead.Give(at, asker, facts, block.Earlier);
         var decision = await Deciding.DecideAsync(() => Engine.Decide(null, definition, facts, command, now), facts, loader);
-        if (block is not null && loader.Asked.Count > foreseen) await block.Ahead.LearnAsync(at, asker, [.. loader.Asked.Skip(foreseen)], block.Plan.Openings.SkipWhile(one => !ReferenceEquals(one, command)).Skip(1).Select(next => Asker.Of(next, current.Directory, now.Day)));
+        if (block is not null && loader.Asked.Count > foreseen) await block.Ahead.LearnAsync(at, asker, [.. loader.Asked.Skip(foreseen)], block.AskersAfter(command, current.Directory, now.Day));
         if (decision is Refused refused) return (new RunResult.Refused(refused.Refusal), null);
         var accepted = (Accepted)decision;
         if (accepted.State.Occasion is { } occasion)
@@ -73,12 +73,8 @@ public sealed partial class CaseRunner
                     : definition.Class.IsNeedToKnow() ? new RunResult.Refused(Refusal.SpeakFirst) : new RunResult.Refused(OpenedAlready(accepted.State, opened.Number), opened.Case), null);
         }
         block?.Unwritten.Add(accepted);
-        Task<StepRows> MakeAsync() => RowsAsync(null, accepted, command, definition, current, loader, now, "", EventChain.Start, idempotency, subjectKey, another, occasionKey);
-        var done = new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version);
-        // Rows of the register ask for its history, here and now; all others can be made anywhere.
-        if (!accepted.Events.Any(@event => @event is RegisterChanged)) return (done, MakeAsync);
-        var rows = await MakeAsync();
-        return (done, () => Task.FromResult(rows));
+        return (new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version),
+            await RowsAsync(null, accepted, command, definition, current, loader, now, "", EventChain.Start, idempotency, subjectKey, another, occasionKey));
     }
 
     private static Func<string, int, Task<int>> NumbersOf(IStepSession session) => (prefix, year) => session.TakeNumbersAsync(prefix, year, 1);

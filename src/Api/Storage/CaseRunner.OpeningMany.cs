@@ -7,9 +7,6 @@ namespace Procedures.Api.Storage;
 /// <summary>New cases of one procedure, many in one commit, by a job that would open them again if they were lost. What is refused leaves the others alone.</summary>
 public sealed partial class CaseRunner
 {
-    // whoever waits for each alone spends a good part of his time with waiting
-    private const int MadeAtOnce = 20;
-
     private static readonly Statement ReadNumber = new("select last from case_numbers where prefix = $1 and year = $2", Column.Str, Column.Int);
 
     /// <summary>Opens a block of the daily job.</summary>
@@ -21,17 +18,18 @@ public sealed partial class CaseRunner
         var openings = new List<OpenCase>(commands.Count);
         foreach (var command in commands) openings.Add((await Subjects.PrepareAsync(store, command, samePerson: true, cancel)).Command);
         var plan = new RememberedPlan(openings) { Noted = known };
-        await WriteAsync(procedure, null, _ => Task.FromResult<OpeningPlan>(plan), cancel);
+        await WriteAsync(procedure, null, _ => Task.FromResult<OpeningPlan>(plan), (session, block) => session.CommitAsync(block.TakeCalls()), cancel);
         return plan.Results.ToImmutableArray();
     }, cancel);
 
-    /// <summary>Decides about cases that are opened in the next commit, while the one before it is being written. Writes nothing.</summary>
+    /// <summary>Decides about cases, on a thread of its own, while those before them are being written. Writes nothing.</summary>
     /// <param name="asks">who has such a case already; without asking, the key of that case makes the commit fail, and the block is decided again</param>
-    internal Task<OpeningBlock> DecideAheadAsync(string procedure, OpeningPlan plan, OpeningBlock? before, bool asks, CancellationToken cancel)
+    internal Task<OpeningBlock> DecideAheadAsync(string procedure, OpeningPlan plan, Preceding before, bool asks, CancellationToken cancel)
     {
         // a case that names its period by itself has another key than the one that is asked for
         asks |= register.Current.Definitions.Latest(procedure)?.Start.Every is not null && plan.Openings.Any(opening => opening.Occasion is null);
-        return DecideAsync(ReadAsync, FreeAsync, procedure, plan, before, asks);
+        var now = clock.Now;
+        return Task.Run(() => DecideAsync(ReadAsync, FreeAsync, procedure, plan, now, before, asks), cancel);
 
         Task ReadAsync(params Query[] queries) => store.ReadAsync(cancel, queries);
 
@@ -46,52 +44,40 @@ public sealed partial class CaseRunner
     /// <summary>Opens cases that belong together. Whoever is still without one is asked within the commit, so that nobody gets two, however many hosts open them.</summary>
     /// <param name="ahead">what was decided about them beforehand: written as it is when nothing has changed that it looked at</param>
     /// <param name="plan">for whom</param>
-    internal Task<OpeningBlock> OpenTogetherAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, CancellationToken cancel) =>
+    /// <param name="commit">writes the block, and what else is to share its commit</param>
+    internal Task<OpeningBlock> OpenTogetherAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, Func<IStepSession, OpeningBlock, Task> commit, CancellationToken cancel) =>
         // after a lost race it is decided where nobody comes between
-        PersistAsync(() => WriteAsync(procedure, Interlocked.Exchange(ref ahead, null), plan, cancel), cancel);
+        PersistAsync(() => WriteAsync(procedure, Interlocked.Exchange(ref ahead, null), plan, commit, cancel), cancel);
 
-    private Task<OpeningBlock> WriteAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, CancellationToken cancel) => store.RunRepeatableAsync(async session =>
+    private Task<OpeningBlock> WriteAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, Func<IStepSession, OpeningBlock, Task> commit, CancellationToken cancel) => store.RunRepeatableAsync(async session =>
     {
         if (ahead is null || !await ahead.StandsAsync(session))
         {
             // whoever takes numbers of the procedure holds the others back
             Task<int> FreeAsync(string prefix, int year) => session.TakeNumbersAsync(prefix, year, 0);
             if ((await register.RefreshAsync(cancel)).Definitions.Latest(procedure) is { } definition) await FreeAsync(definition.Prefix, clock.Today.Year);
-            ahead = await DecideAsync(session.ReadAsync, FreeAsync, procedure, await plan(session.ReadAsync), null, asks: true);
+            ahead = await DecideAsync(session.ReadAsync, FreeAsync, procedure, await plan(session.ReadAsync), clock.Now, Preceding.None, asks: true);
         }
-        await session.CommitAsync(ahead.Calls);
+        await commit(session, ahead);
         return ahead;
     }, cancel);
 
-    private async Task<OpeningBlock> DecideAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, string procedure, OpeningPlan plan, OpeningBlock? before, bool asks)
+    private async Task<OpeningBlock> DecideAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, string procedure, OpeningPlan plan, Instant now, Preceding before, bool asks)
     {
-        var block = await OpeningBlock.ReadAsync(read, free, plan, settings.SubjectKey, clock.Now, before);
+        var block = await OpeningBlock.ReadAsync(read, free, plan, settings.SubjectKey, now, before);
         if (asks) await block.AskWhoHasOneAsync(read, procedure);
-        // The rows of some are made beside the decisions on the next. Nothing else is kept of them: to collect the rest among so many states costs more than to decide about it.
-        var (calls, making) = (new JoinedCalls(), Task.CompletedTask);
+        // One after the other, on one thread: to hand a case to another costs about as much as to make its rows.
+        var calls = new JoinedCalls();
         Func<string, int, Task<int>> number = block.TakeNumberAsync;
-        foreach (var some in plan.Openings.Index().Chunk(MadeAtOnce))
+        foreach (var (index, opening) in plan.Openings.Index())
         {
-            var decided = new List<Func<Task<StepRows>>>(some.Length);
-            foreach (var (index, opening) in some)
-            {
-                var (result, write) = await OpenAsync(read, number, procedure, opening, null, block);
-                await plan.NoteAsync(read, index, result);
-                if (write is null) continue;
-                decided.Add(write);
-                block.Opened(opening);
-            }
-            await making;
-            making = some[^1].Index < plan.Openings.Count - 1 ? Task.Run(() => MakeAsync(decided)) : MakeAsync(decided);
+            var (result, rows) = await OpenAsync(read, number, procedure, opening, null, block);
+            await plan.NoteAsync(read, index, result);
+            if (rows is null) continue;
+            foreach (var call in rows.Calls) calls.Add(call);
+            block.Opened(opening);
         }
-        await making;
         return block.Decided([.. JoinedCalls.Of(plan.Before), .. calls.Finish(), .. plan.After]);
-
-        async Task MakeAsync(List<Func<Task<StepRows>>> decided)
-        {
-            foreach (var write in decided)
-                foreach (var call in (await write()).Calls) calls.Add(call);
-        }
     }
 
     /// <summary>For whoever wants to know what came of each.</summary>

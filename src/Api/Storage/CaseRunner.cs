@@ -132,10 +132,10 @@ public sealed partial class CaseRunner
             rows = await RowsAsync(before, accepted, attempt.Command, definition, current, loader, now, unitPath, head, idempotency);
             foreach (var other in others)
             {
-                var (opened, write) = await OpenAsync(session.ReadAsync, NumbersOf(session), other.Procedure, new OpenCase(CaseIds.New(), other.Organisation, other.Subject, other.Data) { By = Actor.Clock }, null);
+                var (opened, more) = await OpenAsync(session.ReadAsync, NumbersOf(session), other.Procedure, new OpenCase(CaseIds.New(), other.Organisation, other.Subject, other.Data) { By = Actor.Clock }, null);
                 // one that is open already goes on; a procedure that is not in use opens nothing
                 if (opened is RunResult.Refused { Refusal: var no } && no.Code != AlreadyOpen.Code) return new RunResult.Refused(no);
-                if (write is not null) foreach (var call in (await write()).Calls) rows.Add(call);
+                foreach (var call in more?.Calls ?? []) rows.Add(call);
             }
             foreach (var handed in accepted.Events.Only<PapersHandedOver>())
                 foreach (var call in await TakenOverAsync(session, handed, TakeOverPapers.Of(accepted.State, handed, attempt.Command.By), current, now)) rows.Add(call);

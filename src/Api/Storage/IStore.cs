@@ -35,6 +35,9 @@ internal interface IStore : IAsyncDisposable
     /// <summary>How many have had to share the database with others so far: while it grows, whoever writes a great deal writes less at a time.</summary>
     long Waited => 0;
 
+    /// <summary>So many blocks of new cases share a commit at most, while nobody else waits.</summary>
+    int BlocksInCommit => 1;
+
     /// <summary>For queries only.</summary>
     ProceduresDb Open();
 

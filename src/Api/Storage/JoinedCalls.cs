@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Procedures.Api.Storage;
 
 /// <summary>
@@ -43,7 +41,7 @@ internal sealed class JoinedCalls
         return joined;
     }
 
-    /// <summary>Rows of one statement. Many are kept column by column: a block waits for its commit, and the collector would copy every value that is an object of its own.</summary>
+    /// <summary>Rows of one statement. Many are kept column by column.</summary>
     private sealed class Table(Statement statement)
     {
         private readonly List<Call> few = [];
@@ -55,15 +53,15 @@ internal sealed class JoinedCalls
         {
             few.Add(row);
             if (columns is null && few.Count < Many) return;
-            columns ??= Array.ConvertAll(statement.Columns, ValueList.Of);
+            columns ??= Array.ConvertAll(statement.Columns, column => new ValueList(column));
             foreach (var one in few)
-                for (var i = 0; i < columns.Length; i++) columns[i].Add(Call.Plain(one.Values[i]));
+                for (var i = 0; i < columns.Length; i++) columns[i].Add(one.Values[i]);
             few.Clear();
         }
 
         public void MoveTo(List<Call> calls)
         {
-            if (columns is not null) calls.Add(statement.OfLists().With([.. columns.Select(column => column.ToArray())]));
+            if (columns is not null) calls.Add(statement.OfLists().With([.. columns.Select(column => column.Finish())]));
             for (var at = 0; at < few.Count;)
             {
                 var size = Array.Find(Sizes, size => size <= few.Count - at);
@@ -71,30 +69,5 @@ internal sealed class JoinedCalls
                 at += Math.Max(size, 1);
             }
         }
-    }
-
-    private abstract class ValueList
-    {
-        public static ValueList Of(Column column) => column switch
-        {
-            Column.Case => new ValueList<Guid?>(value => ((CaseId)value).Value),
-            Column.Int => new ValueList<int?>(value => (int)value),
-            Column.Long => new ValueList<long?>(value => Convert.ToInt64(value, CultureInfo.InvariantCulture)),
-            Column.Str => new ValueList<string?>(value => (string)value),
-            Column.Day => new ValueList<DateOnly?>(value => (DateOnly)value),
-            Column.Bytes => new ValueList<byte[]?>(value => (byte[])value),
-            Column.Flag => new ValueList<bool?>(value => (bool)value),
-        };
-
-        public abstract void Add(object? value);
-        public abstract Array ToArray();
-    }
-
-    private sealed class ValueList<T>(Func<object, T> typed) : ValueList
-    {
-        private readonly List<T?> values = [];
-
-        public override void Add(object? value) => values.Add(value is null ? default : typed(value));
-        public override Array ToArray() => values.ToArray();
     }
 }

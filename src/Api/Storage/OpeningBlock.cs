@@ -17,14 +17,18 @@ internal sealed class OpeningBlock
     private readonly Dictionary<(string Prefix, int Year), (int First, int Next)> numbers = [];
     private readonly Dictionary<PersonId, List<MemberRow>> histories = [];
     private readonly byte[] key;
+    private IReadOnlyList<Call> calls = [];
+    private Preceding before;
     private (string Prefix, int Year)? taken;
 
-    private OpeningBlock(Func<Query[], Task> read, OpeningPlan plan, Func<string, int, Task<int>> free, byte[] key, Instant now) =>
-        (Plan, this.free, this.key, Ahead) = (plan, free, key, new FactsAhead(read, now, Facts, histories));
+    private OpeningBlock(Func<Query[], Task> read, OpeningPlan plan, Func<string, int, Task<int>> free, byte[] key, Instant now, Preceding before) =>
+        (Plan, Now, this.free, this.key, this.before, Ahead) = (plan, now, free, key, before, new FactsAhead(read, now, Facts, histories));
 
     public OpeningPlan Plan { get; }
-    /// <summary>The one that is being written while this one is decided; null: all that was decided before can be read.</summary>
-    public OpeningBlock? Before { get; private set; }
+    /// <summary>When all of them are opened: in a list they stand together and by their numbers, whatever is decided beside them.</summary>
+    public Instant Now { get; }
+    /// <summary>What the blocks before it change and nobody can read yet; null: there are none.</summary>
+    public Unwritten? Earlier => before.Unread;
     public long RegisterVersion { get; private set; }
     public Dictionary<FactKey, object?> Facts { get; } = [];
     /// <summary>What one of them had to ask for is read for all that come after him.</summary>
@@ -34,14 +38,13 @@ internal sealed class OpeningBlock
 
     /// <summary>How many cases it opens.</summary>
     public int Count { get; private set; }
-    /// <summary>Everything that is written.</summary>
-    public IReadOnlyList<Call> Calls { get; private set; } = [];
+    /// <summary>Each has got his case, and nothing else has come of it.</summary>
+    public bool IsPlain => Count == Plan.Size && Unwritten.IsOfCasesAlone;
 
     /// <param name="free">the next number of a year that nobody has</param>
-    /// <param name="before">what is being written meanwhile: its numbers are gone</param>
-    public static async Task<OpeningBlock> ReadAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, OpeningPlan plan, byte[] key, Instant now, OpeningBlock? before)
+    public static async Task<OpeningBlock> ReadAsync(Func<Query[], Task> read, Func<string, int, Task<int>> free, OpeningPlan plan, byte[] key, Instant now, Preceding before)
     {
-        var block = new OpeningBlock(read, plan, free, key, now) { Before = before };
+        var block = new OpeningBlock(read, plan, free, key, now, before);
         await read([new Query(StepStatements.ReadRegisterVersion.With(), row => block.RegisterVersion = row.Long(0))]);
         foreach (var (fact, value) in await FactQueries.ReadAsync(read, [.. plan.Openings.Select(opening => opening.Subject.Person).OfType<PersonId>().Distinct().Select(person => new MemberFact(person, now.Day))], now, block.histories)) block.Facts[fact] = value;
         return block;
@@ -54,6 +57,10 @@ internal sealed class OpeningBlock
     /// <summary>By what the subject is told from all others; hashed once for each opening.</summary>
     public byte[] KeyOf(OpenCase opening) => keys.TryGetValue(opening.Id, out var known) ? known : keys[opening.Id] = StepRows.SubjectKey(opening.Subject, opening.Occasion, key);
 
+    /// <summary>Who is decided about after that one.</summary>
+    public IEnumerable<Asker> AskersAfter(OpenCase opening, OrganisationDirectory directory, DateOnly today) =>
+        Plan.Openings.SkipWhile(one => !ReferenceEquals(one, opening)).Skip(1).Select(next => Asker.Of(next, directory, today));
+
     /// <summary>The case that the subject has open: an earlier one, or one of this block.</summary>
     public CaseId? OtherThan(byte[] subjectKey) => open.TryGetValue(Convert.ToHexString(subjectKey), out var other) ? other : null;
 
@@ -62,7 +69,7 @@ internal sealed class OpeningBlock
         taken = (prefix, year);
         if (!numbers.TryGetValue((prefix, year), out var number))
         {
-            var first = Before?.numbers.TryGetValue((prefix, year), out var written) == true ? written.Next : await free(prefix, year);
+            var first = before.Beside + (before.Last?.numbers.TryGetValue((prefix, year), out var written) == true ? written.Next : await free(prefix, year));
             numbers.Add((prefix, year), number = (first, first));
         }
         return number.Next;
@@ -79,13 +86,22 @@ internal sealed class OpeningBlock
     public OpeningBlock Decided(IEnumerable<Call> calls)
     {
         // the block waits for its commit, and needs nothing more of what it was decided by
-        Before = null;
+        before = Preceding.None;
+        Plan.Forget();
         Facts.Clear();
         histories.Clear();
         keys.Clear();
         open.Clear();
-        Calls = [.. calls, .. numbers.Select(pair => SetNumber.With(pair.Key.Prefix, pair.Key.Year, pair.Value.Next - 1))];
+        this.calls = [.. calls, .. numbers.Select(pair => SetNumber.With(pair.Key.Prefix, pair.Key.Year, pair.Value.Next - 1))];
         return this;
+    }
+
+    /// <summary>Its rows, once: it is remembered until its commit has ended, and they need not be.</summary>
+    public IReadOnlyList<Call> TakeCalls()
+    {
+        var all = calls;
+        calls = [];
+        return all;
     }
 
     /// <summary>

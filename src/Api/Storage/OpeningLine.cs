@@ -1,51 +1,59 @@
 namespace Procedures.Api.Storage;
 
 /// <summary>
-/// Opens many cases of one procedure, block after block, each in one commit. While a block is being written the next one is decided, from what can be read until then; it is written
-/// as it is when nothing of that has changed, and else decided again within its commit.
+/// Opens many cases of one procedure, block after block. While one is being written the next are decided, from what can be read until then; each is written as it is when nothing of that
+/// has changed, and else decided again within a commit of its own. Where the database gains by it blocks share a commit, until somebody else waits.
 /// </summary>
 /// <param name="next">for whom after a block, or first of all, asked beforehand or within the commit; without openings when nobody is left</param>
 internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string procedure, Func<Func<Query[], Task>, TPlan?, bool, Task<TPlan>> next, CancellationToken cancel) : IAsyncDisposable where TPlan : OpeningPlan
 {
-    private Task<OpeningBlock?>? ahead;
+    // a commit does not stay open for a block that takes longer to decide
+    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(50);
+
+    private BlocksAhead? ahead;
     private TPlan? last;
     // almost nobody has such a case already: that is asked only after a block could not be written as it was decided
-    private volatile bool asks;
+    private bool asks;
+    // blocks in a row that were written as they were decided and kept nobody waiting: as many may share the next commit
+    private int undisturbed;
 
-    /// <returns>null: nobody is left</returns>
-    public async Task<OpeningBlock?> OpenAsync()
+    /// <summary>One commit.</summary>
+    /// <returns>how many cases it has opened, and the last of its plans; null: nobody is left</returns>
+    public async Task<(int Count, TPlan Last)?> OpenAsync()
     {
-        var decided = await (ahead ?? AheadAsync(null));
-        ahead = decided is { Plan: { Openings.Count: > 0, LeavesRoom: false } } ? Task.Run(() => AheadAsync(decided)) : null;
-        if (decided is { Plan.Openings.Count: 0 }) return null;
-        var written = await runner.OpenTogetherAsync(procedure, decided, async read => await next(read, last, true), cancel);
-        last = (TPlan)written.Plan;
-        asks |= written != decided;
-        // what is decided already stands on what was not written
-        if (written != decided) await DisposeAsync();
-        return last.Openings.Count > 0 ? written : null;
+        if (ahead is { IsOver: true }) await DisposeAsync();
+        var line = ahead ??= Begin(asks);
+        var decided = await line.TakeAsync();
+        if (decided is { Plan.Size: 0 }) return null;
+        var (waited, written) = (store.Waited, new List<OpeningBlock>());
+        var stood = decided == await runner.OpenTogetherAsync(procedure, decided, async read => await next(read, last, true), CommitAsync, cancel);
+        (last, asks, undisturbed) = ((TPlan)written[^1].Plan, asks || !stood, stood && store.Waited == waited ? undisturbed + written.Count : 0);
+        // what is decided already stands on what was not written, or is too much at a time for whoever has come
+        if (stood && store.Waited == waited) line.Committed(written.Count);
+        else await DisposeAsync();
+        return last.Size == 0 ? null : (written.Sum(block => block.Count), last);
+
+        async Task CommitAsync(IStepSession session, OpeningBlock first)
+        {
+            written = [first];
+            var most = first == decided && !first.Plan.LeavesRoom ? Math.Min(undisturbed, store.BlocksInCommit) : 1;
+            while (written.Count < most)
+            {
+                await session.WriteAsync(written[^1].TakeCalls());
+                if (store.Waited != waited || await line.PeekAsync(Patience) is not { Plan.Size: > 0 } following || !await following.StandsAsync(session)) break;
+                written.Add((await line.TakeAsync())!);
+            }
+            await session.CommitAsync(written[^1].TakeCalls());
+        }
     }
 
     /// <summary>Waits until nothing is decided any more.</summary>
     public async ValueTask DisposeAsync()
     {
-        if (ahead is not null) await ahead;
+        if (ahead is not null) await ahead.DisposeAsync();
         ahead = null;
     }
 
-    /// <returns>null: it is decided within its commit</returns>
-    private async Task<OpeningBlock?> AheadAsync(OpeningBlock? before)
-    {
-        try
-        {
-            var plan = await next(queries => store.ReadAsync(cancel, queries), before is null ? last : (TPlan)before.Plan, false);
-            return await runner.DecideAheadAsync(procedure, plan, before, asks, cancel);
-        }
-#pragma warning disable CA1031 // it asks for what is being written, or the database is away: whoever writes the block finds out
-        catch (Exception)
-#pragma warning restore CA1031
-        {
-            return null;
-        }
-    }
+    private BlocksAhead Begin(bool asking) => new(procedure, last, async after => await next(queries => store.ReadAsync(cancel, queries), (TPlan?)after, false),
+        (plan, before) => runner.DecideAheadAsync(procedure, plan, before, asking, cancel));
 }

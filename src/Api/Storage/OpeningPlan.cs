@@ -6,7 +6,11 @@ namespace Procedures.Api.Storage;
 /// <summary>For whom cases of one procedure are opened in one commit. It is decided once.</summary>
 internal abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
 {
-    public IReadOnlyList<OpenCase> Openings => openings;
+    /// <summary>Until they are decided about.</summary>
+    public IReadOnlyList<OpenCase> Openings { get; private set; } = openings;
+
+    /// <summary>For how many; 0: nobody is left.</summary>
+    public int Size { get; } = openings.Count;
 
     /// <summary>What whoever found them has read of the register for all of them.</summary>
     public IReadOnlyDictionary<FactKey, object?>? Noted { get; init; }
@@ -25,4 +29,7 @@ internal abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
 
     /// <summary>What came of one of the openings; they are told in their order.</summary>
     public abstract Task NoteAsync(Func<Query[], Task> read, int index, RunResult result);
+
+    /// <summary>All of them are decided about.</summary>
+    public void Forget() => Openings = [];
 }

@@ -24,7 +24,7 @@ internal static class Packed
 
     public static byte[] Of(string text) => Of(Encoding.UTF8.GetBytes(text));
 
-    public static byte[] Of(byte[] text)
+    public static byte[] Of(ReadOnlySpan<byte> text)
     {
         var core = Thread.GetCurrentProcessorId() % OfCore.Length;
         var packer = Interlocked.Exchange(ref OfCore[core], null) ?? (Packers.TryTake(out var idle) ? idle : NewPacker());

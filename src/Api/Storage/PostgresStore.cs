@@ -28,7 +28,11 @@ internal sealed class PostgresStore : IStore
     {
         this.watch = watch;
         var settings = new NpgsqlConnectionStringBuilder(connectionString) { MaxAutoPrepare = 120, AutoPrepareMinUsages = 2, NoResetOnClose = true, IncludeErrorDetail = false };
-        source = new NpgsqlDataSourceBuilder(settings.ConnectionString).Build();
+        var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
+#pragma warning disable NPG9001 // see there
+        builder.AddTypeInfoResolverFactory(new PostgresLists());
+#pragma warning restore NPG9001
+        source = builder.Build();
         options = new DbContextOptionsBuilder<PostgresDb>().UseNpgsql(source).AddInterceptors(new WithoutNul()).UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking).Options;
     }
 

@@ -60,19 +60,21 @@ internal static class Projection
                 assignees.AddRange(was.Assignees.Where(left => now.Assignees.All(one => one.Person != left.Person)).DistinctBy(left => left.Person)
                     .Select(left => AssigneeOf(after.Id, was, left, WorkItemAssigneeRow.Past)));
         }
+        var deadlines = ImmutableArray.CreateBuilder<DeadlineRow>(after.Deadlines.Count);
+        foreach (var (id, deadline) in after.Deadlines)
+            if (moved || !ReferenceEquals(before?.Deadlines.GetValueOrDefault(id), deadline)) deadlines.Add(RowOf(after, deadline, definition, unitPath));
         return new(
-            [.. items], [.. assignees],
-            [.. after.Deadlines.Values.Where(deadline => moved || before is null || !ReferenceEquals(before.Deadlines.GetValueOrDefault(deadline.Id), deadline))
-                .Select(deadline => RowOf(after, deadline, definition, unitPath))],
+            [.. items], [.. assignees], deadlines.DrainToImmutable(),
             before is null ? [] : [.. before.Deadlines.Keys.Where(id => !after.Deadlines.ContainsKey(id))],
             [.. Mails(after, entry, definition)],
-            [.. entry.Events.Only<PaperIssued>().Where(issued => !issued.Again).Select(issued => RowOf(after.Id, issued))],
-            [.. entry.Events.Only<Lapsed>().SelectMany(lapsed => lapsed.Codes)],
-            [.. entry.Events.Only<WorkItemCompleted>().Where(done => done is { Body: not null, Next: null }).Select(done => MeetingOf(after, entry, done, done.Body!.Value, definition))],
+            entry.Events.Only<PaperIssued>() is { IsEmpty: false } papers ? [.. papers.Where(issued => !issued.Again).Select(issued => RowOf(after.Id, issued))] : [],
+            entry.Events.Only<Lapsed>() is { IsEmpty: false } lapses ? [.. lapses.SelectMany(lapsed => lapsed.Codes)] : [],
+            entry.Events.Only<WorkItemCompleted>() is { IsEmpty: false } completed ? [.. completed.Where(done => done is { Body: not null, Next: null }).Select(done => MeetingOf(after, entry, done, done.Body!.Value, definition))] : [],
             // a vote that is taken back was no meeting
-            entry.Events.Any(@event => @event is TakenBack) ? before?.Last?.Event : null)
+            before is not null && entry.Events.Any(@event => @event is TakenBack) ? before.Last?.Event : null)
         {
-            Knowers = [.. Knowers(before, after, entry)], Left = [.. gone], DrawsCircle = before is { Circle: null } && after.Circle is not null, TakenBack = back, Moved = [.. Moved(before, after, back is not null)],
+            Knowers = (before?.Circle ?? after.Circle) is null ? [] : [.. Knowers(before, after, entry)], Left = [.. gone], DrawsCircle = before is { Circle: null } && after.Circle is not null, TakenBack = back,
+            Moved = [.. Moved(before, after, back is not null)],
         };
     }
 
@@ -106,10 +108,13 @@ internal static class Projection
 
     private static IEnumerable<(int Id, WorkItem Item)> Touched(CaseState? before, CaseState after, CaseEntry entry)
     {
+        foreach (var (id, item) in after.WorkItems) yield return (id, item);
+        if (before is not null)
+            foreach (var (id, item) in before.WorkItems)
+                if (!after.WorkItems.ContainsKey(id)) yield return (id, item);
         // An item may come and go within one entry; then only its opening event knows it.
-        var opened = entry.Events.Only<WorkItemOpened>().Select(e => e.Item).Where(item => !after.WorkItems.ContainsKey(item.Id) && before?.WorkItems.ContainsKey(item.Id) != true);
-        var gone = before is null ? [] : before.WorkItems.Values.Where(item => !after.WorkItems.ContainsKey(item.Id));
-        return after.WorkItems.Values.Concat(gone).Concat(opened).Select(item => (item.Id, item));
+        foreach (var opened in entry.Events.Only<WorkItemOpened>())
+            if (!after.WorkItems.ContainsKey(opened.Item.Id) && before?.WorkItems.ContainsKey(opened.Item.Id) != true) yield return (opened.Item.Id, opened.Item);
     }
 
     private static bool Unchanged(CaseState before, CaseState after, WorkItem now) =>
@@ -131,7 +136,8 @@ internal static class Projection
     }
 
     private static IEnumerable<WorkItemAssigneeRow> AssigneesOf(CaseId @case, WorkItem item, bool open) =>
-        item.Assignees.DistinctBy(one => one.Person).Select(one => AssigneeOf(@case, item, one, open ? BoxOf(item, one) : WorkItemAssigneeRow.Past));
+        item.Assignees is [var only] ? [AssigneeOf(@case, item, only, open ? BoxOf(item, only) : WorkItemAssigneeRow.Past)]
+        : item.Assignees.DistinctBy(one => one.Person).Select(one => AssigneeOf(@case, item, one, open ? BoxOf(item, one) : WorkItemAssigneeRow.Past));
 
     private static WorkItemAssigneeRow AssigneeOf(CaseId @case, WorkItem item, Assignee one, string box) => new()
     {

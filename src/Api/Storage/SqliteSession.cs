@@ -23,6 +23,7 @@ internal sealed class SqliteSession : IDisposable
     private readonly SqliteConnection connection;
     private readonly Dictionary<Statement, SqliteCommand> prepared = [];
     private readonly Dictionary<Statement, Prepared> writes = [];
+    private readonly Dictionary<(Statement, int Rows), Prepared> listed = [];
     private readonly ICommandWatch? watch;
 
     /// <param name="cache">kilobytes of pages it keeps; readers are many and have the system's cache behind them</param>
@@ -90,24 +91,41 @@ internal sealed class SqliteSession : IDisposable
     /// <summary>Rows that come column by column. Within one statement SQLite stays where it has put the last key of each index, and the next one mostly follows it.</summary>
     private int Run(Statement one, object?[] lists)
     {
-        var (count, touched, row) = (((Array)lists[0]!).Length, 0, 0);
-        for (; row + RowsAtOnce <= count; row += RowsAtOnce)
+        // of each column where its next value stands, and the one that the statement still has in that place
+        var (count, touched, next, kept) = (((ValueList)lists[0]!).Count, 0, new int[lists.Length], new int[lists.Length]);
+        Array.Fill(next, ValueList.First);
+        for (var (row, before) = (0, 0); row < count; row += before)
         {
-            var (statement, places, _) = Prepare(one.OfRows(RowsAtOnce));
+            var rows = count - row >= RowsAtOnce ? RowsAtOnce : 1;
+            var (statement, places, _) = PrepareRows(one, rows);
             for (var column = 0; column < lists.Length; column++)
-                for (var i = 0; i < RowsAtOnce; i++) Check(SqliteValues.Bind(statement, places[i * lists.Length + column], one.Columns[column], (Array)lists[column]!, row + i, row > 0 ? row + i - RowsAtOnce : null));
-            touched += Step(statement);
+            {
+                var (list, at, was) = ((ValueList)lists[column]!, next[column], kept[column]);
+                for (var i = 0; i < rows; i++)
+                {
+                    var entry = list.At(at);
+                    var old = rows == before ? list.At(was) : [];
+                    if (!entry.SequenceEqual(old)) Check(SqliteValues.Bind(statement, places[i * lists.Length + column], one.Columns[column], entry));
+                    (at, was) = (at + entry.Length, was + old.Length);
+                }
+                (kept[column], next[column]) = (next[column], at);
+            }
+            (touched, before) = (touched + Step(statement), rows);
         }
-        for (; row < count; row++) touched += Run(one.With([.. lists.Select(list => ((Array)list!).GetValue(row))]));
         return touched;
     }
 
-    private Prepared Prepare(Statement statement)
+    private Prepared Prepare(Statement statement) => writes.TryGetValue(statement, out var prepared) ? prepared : writes[statement] = Prepare(statement.Sql, statement.Columns.Length);
+
+    // "or fail": SQLite keeps no copy of each page to take back this one statement, for the whole step is taken back when it fails
+    private Prepared PrepareRows(Statement one, int rows) => listed.TryGetValue((one, rows), out var prepared) ? prepared
+        : listed[(one, rows)] = Prepare(one.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal), one.Columns.Length * rows);
+
+    private Prepared Prepare(string sql, int parameters)
     {
-        if (writes.TryGetValue(statement, out var prepared)) return prepared;
-        Check(raw.sqlite3_prepare_v2(connection.Handle, statement.Sql, out var made));
+        Check(raw.sqlite3_prepare_v2(connection.Handle, sql, out var made));
         // SQLite numbers $2 before $1 where it stands first
-        return writes[statement] = new(made, [.. statement.Columns.Select((_, i) => raw.sqlite3_bind_parameter_index(made, Names[i]))], new object?[statement.Columns.Length]);
+        return new(made, [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(made, name))], new object?[parameters]);
     }
 
     private int Step(sqlite3_stmt statement)
@@ -148,7 +166,7 @@ internal sealed class SqliteSession : IDisposable
     public void Dispose()
     {
         foreach (var command in prepared.Values) command.Dispose();
-        foreach (var write in writes.Values) write.Statement.Dispose();
+        foreach (var write in writes.Values.Concat(listed.Values)) write.Statement.Dispose();
         connection.Dispose();
     }
 

@@ -17,6 +17,13 @@ internal sealed class SqliteStore : IStore
     private readonly Lazy<SqliteWriter> writer;
     private FileStream? owned;
 
+    // Else SQLite counts every piece of memory that it takes, behind one lock for all connections. It can be told only before the first of them is opened.
+    static SqliteStore()
+    {
+        SQLitePCL.Batteries_V2.Init();
+        _ = SQLitePCL.raw.sqlite3_config(SQLitePCL.raw.SQLITE_CONFIG_MEMSTATUS, 0);
+    }
+
     public SqliteStore(string file, ICommandWatch? watch = null)
     {
         (File, this.watch) = (file, watch);
@@ -32,6 +39,9 @@ internal sealed class SqliteStore : IStore
     internal int Waiting => writer.Value.Waiting;
 
     public long Waited => writer.Value.Waited;
+
+    // a block changes pages all over the indexes, and the next one many of the same
+    public int BlocksInCommit => 16;
 
     public string File { get; }
 

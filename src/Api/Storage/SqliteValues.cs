@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Globalization;
 using SQLitePCL;
 
@@ -16,26 +17,20 @@ internal static class SqliteValues
         byte[] { Length: 0 } => raw.sqlite3_bind_zeroblob(statement, at, 0),
         byte[] bytes => raw.sqlite3_bind_blob(statement, at, bytes),
         CaseId id => Bind(statement, at, id.Value),
-        Guid id => Bind(statement, at, id),
         DateOnly day => Bind(statement, at, day),
         _ => throw new InvalidOperationException($"No column holds a {value.GetType().Name}."),
     };
 
-    /// <summary>A value of a column, see <see cref="Statement.ListsOf"/>.</summary>
-    /// <param name="before">the row whose value the statement still has in that place</param>
-    public static int Bind(sqlite3_stmt statement, int at, Column column, Array list, int row, int? before) => column switch
+    /// <summary>A value of a <see cref="ValueList"/>.</summary>
+    public static int Bind(sqlite3_stmt statement, int at, Column column, ReadOnlySpan<byte> entry) => !ValueList.Holds(entry, out var value) ? raw.sqlite3_bind_null(statement, at) : column switch
     {
-        Column.Case => Bind(statement, at, (Guid?[])list, row, before),
-        Column.Int => Bind(statement, at, (int?[])list, row, before),
-        Column.Long => Bind(statement, at, (long?[])list, row, before),
-        Column.Str => Bind(statement, at, (string?[])list, row, before),
-        Column.Day => Bind(statement, at, (DateOnly?[])list, row, before),
-        Column.Bytes => Bind(statement, at, (byte[]?[])list, row, before),
-        Column.Flag => Bind(statement, at, (bool?[])list, row, before),
+        Column.Case or Column.Bytes => value.IsEmpty ? raw.sqlite3_bind_zeroblob(statement, at, 0) : raw.sqlite3_bind_blob(statement, at, value),
+        Column.Int => raw.sqlite3_bind_int(statement, at, BinaryPrimitives.ReadInt32BigEndian(value)),
+        Column.Long => raw.sqlite3_bind_int64(statement, at, BinaryPrimitives.ReadInt64BigEndian(value)),
+        Column.Str => value.IsEmpty ? raw.sqlite3_bind_text(statement, at, "") : raw.sqlite3_bind_text(statement, at, value),
+        Column.Day => Bind(statement, at, ValueList.DayOf(value)),
+        Column.Flag => raw.sqlite3_bind_int(statement, at, value[0]),
     };
-
-    private static int Bind<T>(sqlite3_stmt statement, int at, T[] list, int row, int? before) =>
-        before is { } known && EqualityComparer<T>.Default.Equals(list[known], list[row]) ? raw.SQLITE_OK : Bind(statement, at, list[row]);
 
     private static int Bind(sqlite3_stmt statement, int at, Guid id)
     {

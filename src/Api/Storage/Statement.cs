@@ -15,17 +15,20 @@ internal sealed class Statement(string sql, params Column[] columns)
     private const string Values = "values (";
 
     private readonly ConcurrentDictionary<int, Statement> joined = new();
-    private Statement? listed;
+    private Statement? listed, fresh;
 
     public string Sql { get; } = sql;
     public Column[] Columns { get; } = columns;
     /// <summary>Puts one row and asks for no other, and could put several: nothing but the list of values speaks of parameters.</summary>
     public bool PutsRow { get; init; }
-    /// <summary>Puts any number of that statement's rows: each parameter is the array of what stands in its column. The words are PostgreSQL's; SQLite is given the rows.</summary>
+    /// <summary>Puts any number of that statement's rows: each parameter is the <see cref="ValueList"/> of its column. The words are PostgreSQL's; SQLite is given the rows.</summary>
     public Statement? ListsOf { get; private init; }
 
     public Call With(params object?[] values) =>
         values.Length == Columns.Length ? new Call(this, values) : throw new ArgumentException($"{values.Length} values for {Columns.Length} parameters: {Sql}");
+
+    /// <summary>The same for a row that cannot be there yet: it is not looked for first.</summary>
+    public Statement OfNew() => fresh ?? Interlocked.CompareExchange(ref fresh, new Statement(Sql[..Place().End], Columns) { PutsRow = PutsRow }, null) ?? fresh;
 
     public Statement OfLists()
     {
@@ -51,15 +54,24 @@ internal sealed record Call(Statement Statement, object?[] Values)
     /// <summary>Our types become what columns hold.</summary>
     public static object? Plain(object? value) => value switch
     {
+        // PostgreSQL has no such letter; nobody types it on purpose
+        string text => text.Contains('\0', StringComparison.Ordinal) ? text.Replace("\0", "", StringComparison.Ordinal) : text,
+        PersonId or OrganisationId or Procedures.Definitions.Confidentiality or KnownPart => (int)Number(value),
+        Instant => Number(value),
+        Running.CaseStatus status => CaseStatusNames.NameOf(status),
+        _ => value,
+    };
+
+    /// <summary>What a column of numbers holds of it.</summary>
+    public static long Number(object value) => value switch
+    {
+        int number => number,
         PersonId person => person.Value,
         OrganisationId organisation => organisation.Value,
         Instant instant => instant.Milliseconds,
-        Running.CaseStatus status => CaseStatusNames.NameOf(status),
         Procedures.Definitions.Confidentiality confidentiality => (int)confidentiality,
         KnownPart part => (int)part,
-        // PostgreSQL has no such letter; nobody types it on purpose
-        string text when text.Contains('\0', StringComparison.Ordinal) => text.Replace("\0", "", StringComparison.Ordinal),
-        _ => value,
+        _ => (long)value,
     };
 }
 

@@ -28,7 +28,7 @@ internal sealed class StepRows
 
     public void AddEntry(CaseId @case, CaseEntry entry, byte[] previous)
     {
-        var payload = CaseJson.WriteUtf8(entry.Events);
+        var payload = CaseJson.Lend(entry.Events);
         var digest = EventChain.DigestOf(payload);
         Head = EventChain.HashOf(@case, entry, EventChain.Format, digest, previous);
         calls.Add(StepStatements.InsertEvent.With(
@@ -60,15 +60,16 @@ internal sealed class StepRows
     public void AddProjected(CaseState after, CaseEntry entry, ProjectedRows rows, Instant real)
     {
         foreach (var item in rows.WorkItems)
-            calls.Add(StepStatements.PutWorkItem.With(
+            calls.Add(Put(StepStatements.PutWorkItem).With(
                 item.CaseId, item.Item, item.Step, item.Class, item.State, item.Version, item.ClaimedBy, item.Returned, item.OpenedAt, item.DoneAt, item.DoneBy, item.Outcome, item.Due, item.Statutory, item.UnitPath, item.SheetGroup, item.Part));
         foreach (var one in rows.Assignees)
-            calls.Add(StepStatements.PutAssignee.With(one.CaseId, one.Item, one.Person, one.Role, one.Organisation, one.How, one.Box, one.Returned));
+            calls.Add(Put(StepStatements.PutAssignee).With(one.CaseId, one.Item, one.Person, one.Role, one.Organisation, one.How, one.Box, one.Returned));
         calls.AddRange(CircleStatements.Of(after.Id, rows));
-        foreach (var item in rows.WorkItems.Where(item => item.State != WorkItemRow.Open)) calls.Add(StepStatements.DropDrafts.With(item.CaseId, item.Item));
+        foreach (var item in rows.WorkItems)
+            if (item.State != WorkItemRow.Open) calls.Add(StepStatements.DropDrafts.With(item.CaseId, item.Item));
         foreach (var ended in rows.EndedDeadlines) calls.Add(StepStatements.EndDeadline.With(after.Id, ended));
         foreach (var deadline in rows.Deadlines)
-            calls.Add(StepStatements.PutDeadline.With(
+            calls.Add(Put(StepStatements.PutDeadline).With(
                 deadline.CaseId, deadline.Deadline, deadline.Of, deadline.IsSpan, deadline.IsWait, deadline.WorkItem, deadline.Statutory, deadline.Start, deadline.Due, deadline.Passed,
                 deadline.Resting, deadline.NextAt, deadline.UnitPath, deadline.Class, deadline.IsReminder, deadline.WorkingDays, deadline.ExtendedBy));
         if (rows.TakenBack is { } first) calls.Add(StepStatements.OutdateMails.With(after.Id, first, entry.Number));
@@ -86,6 +87,8 @@ internal sealed class StepRows
             calls.Add(StepStatements.PutMeeting.With(meeting.Organisation, meeting.Body, meeting.Day, meeting.CaseId, meeting.Entry, meeting.Class, meeting.Sheet));
         if (rows.EndedMeeting is { } taken) calls.Add(StepStatements.DropMeeting.With(after.Id, taken));
         foreach (var code in rows.LapsedPapers) calls.Add(StepStatements.LapsePapers.With(after.Id, code));
+
+        Statement Put(Statement put) => entry.Number == 1 ? put.OfNew() : put;
     }
 
     /// <param name="another">beside an open case of the same name and birthday</param>

@@ -206,9 +206,11 @@ internal static class SubCaseStatements
     ]);
 
     /// <summary>The row of a case that has just been opened.</summary>
-    public static Call BeginOf(SubCaseRow row) => row is { Result: null, DoneOn: null, UndoneBy: null, Structure: null, Shown: null }
-        ? Begin[row.Milestones.Length].With([
-            row.Parent, row.Step, row.Row, row.CaseId, row.Organisation, row.Person, row.UnitPath, row.Grassroots, row.State, row.Late, row.NextDue, row.Added,
-            .. row.Milestones.SelectMany(day => new object?[] { day.Due, day.Reached }),
-        ]) : PutOf(row);
+    public static Call BeginOf(SubCaseRow row)
+    {
+        if (row is not { Result: null, DoneOn: null, UndoneBy: null, Structure: null, Shown: null }) return PutOf(row);
+        var days = new object?[row.Milestones.Length * 2];
+        for (var n = 0; n < row.Milestones.Length; n++) (days[n * 2], days[n * 2 + 1]) = (row.Milestones[n].Due, row.Milestones[n].Reached);
+        return Begin[row.Milestones.Length].With([row.Parent, row.Step, row.Row, row.CaseId, row.Organisation, row.Person, row.UnitPath, row.Grassroots, row.State, row.Late, row.NextDue, row.Added, .. days]);
+    }
 }

@@ -7,7 +7,14 @@ namespace Procedures.Campaigns;
 /// <summary>Values with some of another case in front: what a campaign was launched with.</summary>
 public sealed class GivenValues(IValues own, ImmutableSortedDictionary<string, JsonElement> given) : IValues
 {
-    public Value At(string path) => given.TryGetValue(path, out var value) ? Value.From(value) : own.At(path);
+    // thousands of cases are given the very same, and each asks a dozen times
+    private static readonly Recent<ImmutableSortedDictionary<string, JsonElement>, Dictionary<string, Value>> Read = new(
+        16, all => all.ToDictionary(pair => pair.Key, pair => Value.From(pair.Value)), ReferenceEqualityComparer.Instance);
+
+    /// <returns>null: that was not given</returns>
+    internal static Value? At(ImmutableSortedDictionary<string, JsonElement>? given, string path) => given is null or { IsEmpty: true } ? null : Read.Of(given).GetValueOrDefault(path);
+
+    public Value At(string path) => At(given, path) ?? own.At(path);
     public Value Rule(string id) => own.Rule(id);
     public Text RuleInWords(string id) => own.RuleInWords(id);
     public Text? NameOf(string path) => own.NameOf(path);

@@ -21,7 +21,13 @@ public static class NameOrder
         var words = name.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         var given = Array.FindLastIndex(words, word => word.Any(char.IsLetter));
         if (given < 0) return string.Join(' ', words);
-        return string.Join(' ', new[] { words[given] }.Concat(words[..given]).Concat(words[(given + 1)..]).Select(Keys.Of).Where(key => key.Length > 0));
+        var first = words[given];
+        Array.Copy(words, 0, words, 1, given);
+        words[0] = first;
+        var count = 0;
+        foreach (var word in words)
+            if (Keys.Of(word) is { Length: > 0 } key) words[count++] = key;
+        return string.Join(' ', words, 0, count);
     }
 
     // What follows z in ASCII makes a letter of its own; a tone stands at the end of its word, before any further letter.

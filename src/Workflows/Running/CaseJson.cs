@@ -29,7 +29,10 @@ public static class CaseJson
     public static CaseState ReadState(ReadOnlySpan<byte> utf8) => JsonSerializer.Deserialize<CaseState>(utf8, Options)!;
     public static string Write(ImmutableArray<CaseEvent> events) => JsonSerializer.Serialize(events, Options);
     /// <summary>The same text as UTF-8.</summary>
-    public static byte[] WriteUtf8(ImmutableArray<CaseEvent> events)
+    public static byte[] WriteUtf8(ImmutableArray<CaseEvent> events) => Lend(events).ToArray();
+
+    /// <summary>The same without a copy: it holds until this thread writes events again.</summary>
+    public static ReadOnlySpan<byte> Lend(ImmutableArray<CaseEvent> events)
     {
         var (text, json) = writing ??= NewWriter();
         text.ResetWrittenCount();
@@ -41,7 +44,7 @@ public static class CaseJson
         json.WriteEndArray();
         json.Flush();
         if (text.Capacity > LongestKept) writing = null;
-        return text.WrittenSpan.ToArray();
+        return text.WrittenSpan;
     }
 
     public static ImmutableArray<CaseEvent> ReadEvents(string json) => JsonSerializer.Deserialize<ImmutableArray<CaseEvent>>(json, Options);

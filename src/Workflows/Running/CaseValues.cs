@@ -97,7 +97,7 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
     }
 
     /// <summary>What the case that opened this one has given it to read.</summary>
-    private Value Given(string path) => State.Parent?.Given is { } given && given.TryGetValue(path, out var value) ? Value.From(value) : Value.Empty;
+    private Value Given(string path) => Campaigns.GivenValues.At(State.Parent?.Given, path) ?? Value.Empty;
 
     private Value Step(string id, string rest)
     {

@@ -362,8 +362,30 @@ public abstract class CampaignTests
         await VerifyAsync(host);
     }
 
-    [Fact]
-    public async Task A_launch_that_dies_at_any_command_goes_on_and_opens_each_case_once()
+    [Theory, InlineData(1, new int[0]), InlineData(1, new[] { 6, 12, 13, 20 }), InlineData(2, new[] { 9, 24 }), InlineData(3, new[] { 0, 15 })]
+    public async Task Many_blocks_number_their_cases_in_the_order_of_the_scope_whoever_in_it_has_one_already(int block, int[] early)
+    {
+        await using var host = await StartAsync();
+        var campaign = await ACampaign.PlannedAsync(host);
+        var directory = host.Get<RegisterCache>().Current.Directory;
+        var cells = directory.WithinAt(DemoProvince.Province, host.Clock.Today).Where(one => one != DemoProvince.TinyCell && OrganisationTypes.IsCell(directory.TypeAt(one, host.Clock.Today))).Order().ToArray();
+        foreach (var cell in early.Select(at => cells[at]))
+            (await host.Runner.OpenAsync(CampaignProcedures.Congress, new OpenCase(CaseIds.New(), cell, new Subject(Subject.OrganisationKind, null, cell, "Chi bộ"), CaseJson.Empty) { By = Actor.Clock })).ShouldBeOfType<RunResult.Done>();
+        await campaign.LaunchAsync();
+        host.Get<Launching>().Block = block;
+
+        (await host.Get<Launching>().RunAsync()).ShouldBe(cells.Length - early.Length);
+
+        var cases = (await host.CasesAsync(CampaignProcedures.Congress)).OrderBy(row => row.Number, StringComparer.Ordinal).ToArray();
+        cases.Select(row => int.Parse(row.Number.Split('/')[1], CultureInfo.InvariantCulture)).ShouldBe(Enumerable.Range(1, cells.Length));
+        cases.Select(row => row.Organisation).ShouldBe([.. early.Select(at => cells[at]), .. cells.Where((_, at) => !early.Contains(at))]);
+        cases.Select(row => row.OpenedAt.Milliseconds).ShouldBeInOrder();
+        (await campaign.BoardAsync()).Total.Excluded.ShouldBe(ACampaign.Small + early.Length);
+        await VerifyAsync(host);
+    }
+
+    [Theory, InlineData(5), InlineData(2)]
+    public async Task A_launch_that_dies_at_any_command_goes_on_and_opens_each_case_once(int block)
     {
         await using (var first = await StartAsync()) (await (await ACampaign.PlannedAsync(first)).LaunchAsync()).ShouldBeOfType<RunResult.Done>();
         // each host dies a little later than the one before, until one comes through
@@ -371,7 +393,7 @@ public abstract class CampaignTests
         {
             var watch = new Faults.DeadFromCommand();
             await using var host = await StartAsync(watch, join: true);
-            host.Get<Launching>().Block = 5;
+            host.Get<Launching>().Block = block;
             watch.Arm(command);
             try
             {

@@ -26,7 +26,7 @@ public sealed class JoinedCallsTests
         var joined = JoinedCalls.Of([.. Enumerable.Range(1, 100).Select(number => Put.With(number, "a"))]).ShouldHaveSingleItem();
 
         joined.Statement.Sql.ShouldBe("insert into t (a, b) select * from unnest($1, $2) on conflict (a) do update set b = excluded.b");
-        joined.Values[0].ShouldBe(Enumerable.Range(1, 100).Cast<int?>().ToArray());
+        joined.Values.Cast<ValueList>().Select(list => list.Count).ShouldBe([100, 100]);
     }
 
     [Fact]

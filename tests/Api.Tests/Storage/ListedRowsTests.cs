@@ -8,7 +8,7 @@ namespace Procedures.Api.Tests.Storage;
 /// <summary>Rows that go to the database column by column come back as if each had been put by itself.</summary>
 public abstract class ListedRowsTests(StoreUnderTest store, string idType, string bytesType, string dayType)
 {
-    [Theory, InlineData(23), InlineData(24), InlineData(25), InlineData(51), InlineData(200)]
+    [Theory, InlineData(23), InlineData(24), InlineData(25), InlineData(51), InlineData(200), InlineData(2_003)]
     public async Task Every_kind_of_value_is_stored_whether_it_is_missing_new_or_as_in_the_rows_before(int count)
     {
         var (random, table) = (new Random(count), $"listed_{count}");
@@ -16,7 +16,7 @@ public abstract class ListedRowsTests(StoreUnderTest store, string idType, strin
         var put = new Statement($"insert into {table} (n, c, i, l, s, d, b, f) values ($1, $2, $3, $4, $5, $6, $7, $8)", Int, Column.Case, Int, Long, Str, Day, Bytes, Flag) { PutsRow = true };
         object?[][] values =
         [
-            [null, CaseIds.New(), CaseIds.New()], [null, new PersonId(0), new PersonId(7)], [null, 0L, long.MaxValue], [null, "", "Nguyễn Thị Mẫu", "'{\"a\"}', $1"],
+            [null, CaseIds.New(), CaseIds.New()], [null, new PersonId(0), new PersonId(7)], [null, 0L, long.MaxValue], [null, "", "Nguyễn Thị Mẫu", "'{\"a\"}', $1", new string('ữ', 3_000)],
             [null, new DateOnly(2026, 1, 5), new DateOnly(1930, 12, 31)], [null, Array.Empty<byte>(), new byte[] { 0, 255 }], [null, false, true],
         ];
         var rows = Enumerable.Range(0, count).Select(n => (object?[])[n, .. values.Select(some => some[random.Next(some.Length)])]).ToArray();

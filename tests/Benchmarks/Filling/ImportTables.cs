@@ -16,8 +16,9 @@ internal static partial class ImportTables
         foreach (var call in calls)
         {
             if (call.Statement == StepStatements.DropDrafts) continue;
-            if (!keys.TryGetValue(call.Statement, out var key)) throw new InvalidOperationException($"No open case writes this: {call.Statement.Sql}");
-            if (!tables.TryGetValue(call.Statement, out var rows)) tables.Add(call.Statement, rows = []);
+            var (statement, key) = keys.FirstOrDefault(one => one.Key == call.Statement || one.Key.OfNew() == call.Statement);
+            if (statement is null) throw new InvalidOperationException($"No open case writes this: {call.Statement.Sql}");
+            if (!tables.TryGetValue(statement, out var rows)) tables.Add(statement, rows = []);
             rows[(call.Values[0], key > 1 ? call.Values[1] : null, key > 2 ? call.Values[2] : null)] = call.Values;
         }
         return tables.Select(table => Named(table.Key, table.Value.Values));

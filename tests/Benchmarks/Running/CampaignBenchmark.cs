@@ -40,7 +40,7 @@ internal static class CampaignBenchmark
             $"{(Environment.CpuUsage.TotalTime - own).TotalSeconds:0.0} / {(databases.Cpu() - server).TotalSeconds:0.0}", $"{Table.Size(before)} / {Table.Size(most)}");
         if (databases is SqliteDatabases)
         {
-            var bare = await LaunchLimit.CopyAsync(database, await databases.NewAsync(), host.Get<Launching>().Block);
+            var bare = await LaunchLimit.CopyAsync(database, await databases.NewAsync(), host.Get<Launching>().Block * host.Store.BlocksInCommit);
             table.Row("their rows alone, copied by the database in equal commits", Table.Count(Host.Province.MemberCount), $"{bare.TotalSeconds:0.0}", Table.Count(Host.Province.MemberCount / bare.TotalSeconds), "", "");
         }
 
