@@ -9,7 +9,9 @@ public sealed record BoardColumn(string Name, DateOnly? Due, string? Show, Func<
 
     public static IReadOnlyList<BoardColumn> Of(BoardView board, Language language)
     {
-        BoardColumn[] done = [new(new Text("Hoàn thành", "Done").In(language), null, SubCaseFilter.Done, counts => counts.Done), new(new Text("Tỷ lệ", "Share").In(language), null, null, counts => counts.Done)];
+        // "Hoàn thành" is a grade too
+        var name = new Text("Hoàn thành", "Done").In(language) is var usual && board.Results.All(result => result.Name != usual) ? usual : new Text("Đã xong", "Finished").In(language);
+        BoardColumn[] done = [new(name, null, SubCaseFilter.Done, counts => counts.Done), new(new Text("Tỷ lệ", "Share").In(language), null, null, counts => counts.Done)];
         var columns = new List<BoardColumn>();
         foreach (var (at, milestone) in board.Milestones.Index())
         {

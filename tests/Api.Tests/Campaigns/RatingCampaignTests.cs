@@ -27,6 +27,7 @@ public abstract class RatingCampaignTests
         board.Procedures.Select(one => (one.Id, one.Shown)).ShouldBe([(RatingProcedures.Member, true), (RatingProcedures.Organisation, false)]);
         (board.Total.Scope, board.Total.Open).ShouldBe((members.Length, members.Length));
         board.Milestones.Select(one => one.Id).ShouldBe(["papers", "cells", "sent", "members"]);
+        BoardColumn.Of(board, Language.Vietnamese).Select(column => column.Name).ShouldBeUnique();
         board.Units.Sum(unit => unit.Beside.Single().Scope).ShouldBe(organisations.Length);
         var other = await year.BoardAsync(RatingProcedures.Organisation);
         (other.Total.Scope, other.Total.Excluded).ShouldBe((organisations.Length, 0));
