@@ -67,6 +67,8 @@ public sealed class SheetReads
         where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and w.sheet_group = $4 and w.state = 'done' and w.{ByClass.Open}
         """, Case, Str, Str, Str);
 
+    private static readonly Statement Waiting = new($"select w.case_id, w.item from work_items w where w.sheet_group = $1 and w.state = 'open' and w.{ByClass.Open}", Str);
+
     private readonly IStore store;
     private readonly RegisterCache register;
 
@@ -120,6 +122,15 @@ public sealed class SheetReads
         await store.ReadAsync(cancel, new Query(Done.With(campaign, path, Campaigns.SubCaseList.EndOf(path), sheet.ToString()), row => found.Add((row.Case(0), row.Text(1)))));
         var states = await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), found.Select(one => one.Case));
         return [.. found.Select(one => (states[one.Case], one.Step))];
+    }
+
+    /// <summary>The open rows of a sheet, whoever has them: to be counted, not shown.</summary>
+    public async Task<IReadOnlyList<(CaseState State, WorkItem Item)>> WaitingAsync(SheetKey sheet, CancellationToken cancel = default)
+    {
+        var found = new List<(CaseId Case, int Item)>();
+        await store.ReadAsync(cancel, new Query(Waiting.With(sheet.ToString()), row => found.Add((row.Case(0), row.Int(1)))));
+        var states = await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), found.Select(one => one.Case));
+        return [.. found.Where(one => states[one.Case].Waits(one.Item)).Select(one => (states[one.Case], states[one.Case].WorkItems[one.Item]))];
     }
 
     /// <summary>Who else has typed into it since then, the last first.</summary>

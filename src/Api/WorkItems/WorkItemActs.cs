@@ -30,7 +30,7 @@ public sealed record DraftRequest(
 public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? Other = null);
 
 /// <summary>Acts on work items for pages and the API alike.</summary>
-public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads cases, Drafts drafts, Views views)
+public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads cases, Drafts drafts, LoneQuota quota, Views views)
 {
     public Task<ActResult> CompleteAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Idempotency? idempotency = null) =>
         Wrong(request) is { } wrong ? Task.FromResult(ActResult.No(wrong)) : DoAsync(viewer, key, by => Command(key, request, by), idempotency);
@@ -43,7 +43,10 @@ public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads c
     {
         if (Wrong(request) is { } wrong) return (null, wrong);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open) return (null, Refusal.AlreadyDone);
-        var decision = await looks.TryAsync(open.State, Command(key, request, Actor(viewer, open.State, open.Item, views.Context(viewer, Language.Vietnamese))));
+        var context = views.Context(viewer, Language.Vietnamese);
+        var command = Command(key, request, Actor(viewer, open.State, open.Item, context));
+        if (await quota.RefusalOfAsync(open.State, open.Item, command, context) is { } over) return (null, over);
+        var decision = await looks.TryAsync(open.State, command);
         return (decision as Accepted, (decision as Refused)?.Refusal);
     }
 
@@ -137,7 +140,11 @@ public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads c
     {
         var context = views.Context(viewer, Language.Vietnamese);
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
-            return CaseActs.Result(await runner.HandleAsync(key.Case, command(Actor(viewer, open.State, open.Item, context)), idempotency));
+        {
+            var asked = command(Actor(viewer, open.State, open.Item, context));
+            if (asked is CompleteWorkItem completion && await quota.RefusalOfAsync(open.State, open.Item, completion, context) is { } over) return ActResult.No(over);
+            return CaseActs.Result(await runner.HandleAsync(key.Case, asked, idempotency));
+        }
         // Nothing open: the engine says what became of it, if the viewer may know that it was there at all.
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found || !found.Entries.SelectMany(entry => entry.Events).OfType<WorkItemOpened>().Any(opened => opened.Item.Id == key.Item))
             return ActResult.No(Problems.NotFound);

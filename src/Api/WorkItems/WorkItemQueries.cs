@@ -11,7 +11,7 @@ using Procedures.Steps;
 namespace Procedures.Api.WorkItems;
 
 /// <summary>Reads single work items for one viewer.</summary>
-public sealed class WorkItemQueries(CaseReads cases, SheetReads sheets, Views views, CaseLooks looks, InboxQueries inbox, MemberReads members, DemoMode demo, Foreseen foreseen)
+public sealed class WorkItemQueries(CaseReads cases, SheetReads sheets, Views views, CaseLooks looks, InboxQueries inbox, MemberReads members, DemoMode demo, Foreseen foreseen, LoneQuota quota)
 {
     // more than one meeting deals with; the rest stands on the sheet
     private const int MostLines = 20;
@@ -27,7 +27,9 @@ public sealed class WorkItemQueries(CaseReads cases, SheetReads sheets, Views vi
         var context = await views.ContextAsync(viewer, language, found.State);
         var draft = found.Draft is { } stored ? FormDraft.Read(stored) : null;
         if (typed is { } shown) draft = (draft ?? new FormDraft(shown, null, null, null, 0, found.Item.Version)) with { Data = shown };
-        var offer = await looks.OfferAsync(found.State, key.Item, WorkItemActs.Actor(viewer, found.State, found.Item, context), draft?.Data);
+        var by = WorkItemActs.Actor(viewer, found.State, found.Item, context);
+        var offer = await looks.OfferAsync(found.State, key.Item, by, draft?.Data);
+        if (demo.On) offer = await quota.WithinAsync(offer, found.State, found.Item, by, context);
         context = await NamingAsync(viewer, (offer.Step ?? definition.Step(found.Item.Step)).Fields, offer.Prefill, draft?.Data, context);
         var item = WorkItemViews.Of(found.State, found.Item, definition, offer, draft, demo.On, definition.SecretSteps().Except([found.Item.Step]), context);
         if (!offer.Foreseen.IsEmpty) item = item with { Foreseen = await foreseen.OfAsync(offer.Foreseen, context) };

@@ -6,7 +6,7 @@ namespace Procedures.Api.WorkItems;
 internal static class WorkItemsRegistration
 {
     public static IServiceCollection AddWorkItems(this IServiceCollection services) => services
-        .AddSingleton<WorkItemQueries>().AddSingleton<WorkItemActs>().AddSingleton<InboxQueries>().AddSingleton<HandOver>().AddSingleton<Together>().AddSingleton<BulkActs>().AddSingleton<SheetActs>().AddSingleton<AgendaActs>()
+        .AddSingleton<WorkItemQueries>().AddSingleton<WorkItemActs>().AddSingleton<InboxQueries>().AddSingleton<HandOver>().AddSingleton<Together>().AddSingleton<BulkActs>().AddSingleton<SheetActs>().AddSingleton<AgendaActs>().AddSingleton<LoneQuota>()
         .AddSingleton(provider => new Foreseen(provider.GetRequiredService<IStore>()))
         .AddSingleton<ITakenList, InboxList>();
 }

@@ -59,13 +59,15 @@ internal sealed class ASheet
     /// <summary>"Đưa xuống mức dưới": whoever is over the quota.</summary>
     public void MoveDown(SheetQuota quota) => typed = Form.MovedDown(quota, quota.Groups.SelectMany(group => group.Over)).ToDraft().Deserialize<Dictionary<string, string?[]>>()!;
 
-    /// <summary>Sends these rows, or all; says why which were not written.</summary>
-    public async Task<IReadOnlyList<Refusal>> SendAsync(params CaseId[] only)
+    /// <summary>What is sent of these rows, or of all.</summary>
+    public SheetRowRequest[] Requests(params CaseId[] only)
     {
         var form = Form;
-        var rows = view.Lines.SelectMany(line => line.Rows.Where(row => row.IsOpen && (only.Length == 0 || only.Contains(row.Key.Case))).Select(row => form.Request(line, row))).ToArray();
-        return [.. (await host.Get<SheetActs>().WriteAsync(viewer, key, rows)).OfType<Refusal>()];
+        return [.. view.Lines.SelectMany(line => line.Rows.Where(row => row.IsOpen && (only.Length == 0 || only.Contains(row.Key.Case))).Select(row => form.Request(line, row)))];
     }
+
+    /// <summary>Sends these rows, or all; says why which were not written.</summary>
+    public async Task<IReadOnlyList<Refusal>> SendAsync(params CaseId[] only) => [.. (await host.Get<SheetActs>().WriteAsync(viewer, key, Requests(only))).OfType<Refusal>()];
 
     /// <summary>The second person finds the same sheet and confirms all that waits for him.</summary>
     public async Task<IReadOnlyList<Refusal>> ConfirmAsync(Viewer second)
