@@ -114,6 +114,7 @@ internal sealed class CampaignStore(IStore store)
         return store.RunRepeatableAsync(async session =>
         {
             await session.CommitAsync(calls);
+            ValueList.GiveBack(calls);
             return true;
         }, cancel);
 

@@ -13,7 +13,7 @@ using static Procedures.Api.Storage.Column;
 namespace Procedures.Api.Campaigns;
 
 /// <summary>
-/// Carries out what somebody has launched: lays down the scope, once, then opens the cases in blocks, each in one commit with its rows. It may be stopped, die in the
+/// Carries out what somebody has launched: lays down the scope, once, then opens the cases in blocks, each committed with its rows. It may be stopped, die in the
 /// middle, and run on several hosts at once: whoever has a row that is still planned gets one case.
 /// </summary>
 public sealed class Launching : IDisposable
@@ -48,7 +48,7 @@ public sealed class Launching : IDisposable
     internal Launching(IStore store, CampaignStore campaigns, ScopeFinder scopes, CaseRunner runner, MilestoneMoves moves, RegisterCache registers, CaseClock clock, ILogger<Launching> log) =>
         (this.store, this.campaigns, this.scopes, this.runner, this.moves, this.registers, this.clock, this.log) = (store, campaigns, scopes, runner, moves, registers, clock, log);
 
-    /// <summary>So many cases are opened in one commit; fewer while somebody else has to wait for it.</summary>
+    /// <summary>So many cases are decided and written together; fewer while somebody else has to wait for it.</summary>
     internal int Block { get; set; } = 200;
 
     /// <summary>Goes on with everything that was launched and is not complete; answers how many cases were opened.</summary>

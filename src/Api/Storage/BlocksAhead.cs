@@ -3,10 +3,10 @@ using System.Threading.Channels;
 namespace Procedures.Api.Storage;
 
 /// <summary>What comes before a block and cannot be read yet.</summary>
-/// <param name="Last">the latest that is decided: its numbers are gone</param>
+/// <param name="Numbers">those of the latest that is decided: they are gone. Not the block itself, or each would keep all before it.</param>
 /// <param name="Unread">what they change; null: there are none</param>
 /// <param name="Beside">so many more numbers are taken to be gone, by a block that is still being decided</param>
-internal sealed record Preceding(OpeningBlock? Last, Unwritten? Unread, int Beside)
+internal sealed record Preceding(IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)>? Numbers, Unwritten? Unread, int Beside)
 {
     public static readonly Preceding None = new(null, null, 0);
 }
@@ -95,7 +95,7 @@ internal sealed class BlocksAhead : IAsyncDisposable
         {
             unread.RemoveRange(0, Interlocked.Exchange(ref committed, 0));
             Unwritten[] parts = beside is null ? [.. unread] : [.. unread, beside.IfPlain];
-            return new(next, Unwritten.Of(procedure, next.Openings), decide(next, new(last, parts.Length > 0 ? Unwritten.Of(parts) : null, beside?.Plan.Size ?? 0)));
+            return new(next, Unwritten.Of(procedure, next.Openings), decide(next, new(last?.Numbers, parts.Length > 0 ? Unwritten.Of(parts) : null, beside?.Plan.Size ?? 0)));
         }
     }
 

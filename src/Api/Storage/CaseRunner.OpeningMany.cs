@@ -18,7 +18,7 @@ public sealed partial class CaseRunner
         var openings = new List<OpenCase>(commands.Count);
         foreach (var command in commands) openings.Add((await Subjects.PrepareAsync(store, command, samePerson: true, cancel)).Command);
         var plan = new RememberedPlan(openings) { Noted = known };
-        await WriteAsync(procedure, null, _ => Task.FromResult<OpeningPlan>(plan), (session, block) => session.CommitAsync(block.TakeCalls()), cancel);
+        await WriteAsync(procedure, null, _ => Task.FromResult<OpeningPlan>(plan), (session, block) => block.WriteAsync(session.CommitAsync), cancel);
         return plan.Results.ToImmutableArray();
     }, cancel);
 

@@ -40,8 +40,9 @@ internal sealed class FactsAhead(Func<Query[], Task> read, Instant now, Dictiona
     /// <summary>Hands over what the case is going to ask, as far as that is known and still so.</summary>
     public Facts Give(AskedAt at, Asker to, Facts facts, Unwritten? unwritten = null)
     {
-        foreach (var key in KeysOf(at, to))
-            if (known.TryGetValue(key, out var value) && unwritten?.Changes(key) != true) facts.Add(key, value);
+        foreach (var (by, keys) in learned.GetValueOrDefault(at) ?? [])
+            foreach (var asked in keys)
+                if (to.Instead(asked, by) is { } key && known.TryGetValue(key, out var value) && unwritten?.Changes(key) != true) facts.Add(key, value);
         return facts;
     }
 

@@ -61,7 +61,7 @@ internal sealed class JoinedCalls
 
         public void MoveTo(List<Call> calls)
         {
-            if (columns is not null) calls.Add(statement.OfLists().With([.. columns.Select(column => column.Finish())]));
+            if (columns is not null) calls.Add(statement.OfLists().With([.. ValueList.Finish(columns)]));
             for (var at = 0; at < few.Count;)
             {
                 var size = Array.Find(Sizes, size => size <= few.Count - at);

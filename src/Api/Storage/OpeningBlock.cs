@@ -18,7 +18,7 @@ internal sealed class OpeningBlock
     private readonly Dictionary<PersonId, List<MemberRow>> histories = [];
     private readonly byte[] key;
     private IReadOnlyList<Call> calls = [];
-    private Preceding before;
+    private readonly Preceding before;
     private (string Prefix, int Year)? taken;
 
     private OpeningBlock(Func<Query[], Task> read, OpeningPlan plan, Func<string, int, Task<int>> free, byte[] key, Instant now, Preceding before) =>
@@ -38,6 +38,7 @@ internal sealed class OpeningBlock
 
     /// <summary>How many cases it opens.</summary>
     public int Count { get; private set; }
+    public IReadOnlyDictionary<(string Prefix, int Year), (int First, int Next)> Numbers => numbers;
     /// <summary>Each has got his case, and nothing else has come of it.</summary>
     public bool IsPlain => Count == Plan.Size && Unwritten.IsOfCasesAlone;
 
@@ -69,7 +70,7 @@ internal sealed class OpeningBlock
         taken = (prefix, year);
         if (!numbers.TryGetValue((prefix, year), out var number))
         {
-            var first = before.Beside + (before.Last?.numbers.TryGetValue((prefix, year), out var written) == true ? written.Next : await free(prefix, year));
+            var first = before.Beside + (before.Numbers?.TryGetValue((prefix, year), out var written) == true ? written.Next : await free(prefix, year));
             numbers.Add((prefix, year), number = (first, first));
         }
         return number.Next;
@@ -86,7 +87,6 @@ internal sealed class OpeningBlock
     public OpeningBlock Decided(IEnumerable<Call> calls)
     {
         // the block waits for its commit, and needs nothing more of what it was decided by
-        before = Preceding.None;
         Plan.Forget();
         Facts.Clear();
         histories.Clear();
@@ -96,12 +96,13 @@ internal sealed class OpeningBlock
         return this;
     }
 
-    /// <summary>Its rows, once: it is remembered until its commit has ended, and they need not be.</summary>
-    public IReadOnlyList<Call> TakeCalls()
+    /// <summary>Hands over its rows, once: it is remembered until its commit has ended, and they need not be.</summary>
+    public async Task WriteAsync(Func<IReadOnlyList<Call>, Task> write)
     {
         var all = calls;
         calls = [];
-        return all;
+        await write(all);
+        ValueList.GiveBack(all);
     }
 
     /// <summary>

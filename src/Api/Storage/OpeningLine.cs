@@ -39,11 +39,11 @@ internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string
             var most = first == decided && !first.Plan.LeavesRoom ? Math.Min(undisturbed, store.BlocksInCommit) : 1;
             while (written.Count < most)
             {
-                await session.WriteAsync(written[^1].TakeCalls());
+                await written[^1].WriteAsync(session.WriteAsync);
                 if (store.Waited != waited || await line.PeekAsync(Patience) is not { Plan.Size: > 0 } following || !await following.StandsAsync(session)) break;
                 written.Add((await line.TakeAsync())!);
             }
-            await session.CommitAsync(written[^1].TakeCalls());
+            await written[^1].WriteAsync(session.CommitAsync);
         }
     }
 

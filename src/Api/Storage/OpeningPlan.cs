@@ -3,7 +3,7 @@ using Procedures.Running;
 
 namespace Procedures.Api.Storage;
 
-/// <summary>For whom cases of one procedure are opened in one commit. It is decided once.</summary>
+/// <summary>For whom cases of one procedure are opened together. It is decided once.</summary>
 internal abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
 {
     /// <summary>Until they are decided about.</summary>

@@ -17,13 +17,13 @@ internal sealed class ValueList(Column column)
     private static readonly int DayZero = new DateOnly(2000, 1, 1).DayNumber;
 
     private byte[] bytes = ArrayPool<byte>.Shared.Rent(4_096);
-    private int length = First;
+    private int start, length = First;
     private bool misses;
 
     public int Count { get; private set; }
 
     /// <summary>Complete after <see cref="Finish"/>.</summary>
-    public ReadOnlyMemory<byte> Bytes => bytes.AsMemory(0, length);
+    public ReadOnlyMemory<byte> Bytes => bytes.AsMemory(start, length);
 
     /// <param name="value">one of our own types or a plain one</param>
     public void Add(object? value)
@@ -47,20 +47,33 @@ internal sealed class ValueList(Column column)
         }
     }
 
-    /// <summary>Nothing can be added after it.</summary>
-    public ValueList Finish()
+    /// <summary>Lays the lists of one statement side by side in an array that is lent; nothing can be added after it.</summary>
+    public static ValueList[] Finish(ValueList[] lists)
     {
-        // one dimension, whether any is missing, PostgreSQL's number of the type, how many, counted from 1
-        ReadOnlySpan<int> head = [1, misses ? 1 : 0, TypeOf(column), Count, 1];
-        for (var i = 0; i < head.Length; i++) BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);
-        var lent = bytes;
-        bytes = lent[..length];
-        ArrayPool<byte>.Shared.Return(lent);
-        return this;
+        var (all, at) = (ArrayPool<byte>.Shared.Rent(lists.Sum(list => list.length)), 0);
+        foreach (var list in lists)
+        {
+            list.WriteHead();
+            list.Bytes.CopyTo(all.AsMemory(at));
+            ArrayPool<byte>.Shared.Return(list.bytes);
+            (list.bytes, list.start, at) = (all, at, at + list.length);
+        }
+        return lists;
+    }
+
+    /// <summary>The lists of these calls are written and never read again. Who does not say so leaves them to the collector.</summary>
+    public static void GiveBack(IEnumerable<Call> calls)
+    {
+        foreach (var call in calls.Where(call => call.Statement.ListsOf is not null))
+        {
+            var lent = ((ValueList)call.Values[0]!).bytes;
+            foreach (var list in call.Values.Cast<ValueList>()) list.bytes = [];
+            ArrayPool<byte>.Shared.Return(lent);
+        }
     }
 
     /// <summary>The value that stands there, with its length in front: the next one follows it.</summary>
-    public ReadOnlySpan<byte> At(int at) => bytes.AsSpan(at, sizeof(int) + Math.Max(BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(at)), 0));
+    public ReadOnlySpan<byte> At(int at) => bytes.AsSpan(start + at, sizeof(int) + Math.Max(BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(start + at)), 0));
 
     /// <param name="entry">what <see cref="At"/> gives</param>
     /// <returns>false: it is missing</returns>
@@ -71,6 +84,13 @@ internal sealed class ValueList(Column column)
     }
 
     public static DateOnly DayOf(ReadOnlySpan<byte> value) => DateOnly.FromDayNumber(BinaryPrimitives.ReadInt32BigEndian(value) + DayZero);
+
+    private void WriteHead()
+    {
+        // one dimension, whether any is missing, PostgreSQL's number of the type, how many, counted from 1
+        ReadOnlySpan<int> head = [1, misses ? 1 : 0, TypeOf(column), Count, 1];
+        for (var i = 0; i < head.Length; i++) BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);
+    }
 
     private void Add(string text) => Encoding.UTF8.GetBytes(text, Next(Encoding.UTF8.GetByteCount(text)));
 

@@ -246,6 +246,28 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     }
 
     [Fact]
+    public async Task A_long_line_of_openings_forgets_the_blocks_that_are_written()
+    {
+        var plans = new List<WeakReference>();
+        await using var line = new OpeningLine<APlan>(store.Runner, store.Store, LeaveProcedure.Id, async (_, _, _) =>
+        {
+            var plan = new APlan((await Subjects.PrepareAsync(store.Store, store.Opening(), samePerson: true, default)).Command);
+            lock (plans) plans.Add(new WeakReference(plan));
+            return plan;
+        }, default);
+
+        for (var opened = 0; opened < 60;) opened += (await line.OpenAsync()).ShouldNotBeNull().Count;
+
+        GC.Collect();
+        lock (plans) plans[5..20].ShouldAllBe(plan => !plan.IsAlive);
+    }
+
+    private sealed class APlan(OpenCase opening) : OpeningPlan([opening])
+    {
+        public override Task NoteAsync(Func<Query[], Task> read, int index, RunResult result) => Task.CompletedTask;
+    }
+
+    [Fact]
     public async Task A_step_that_cannot_be_written_leaves_nothing_behind()
     {
         var @case = await store.AcceptedAsync();
