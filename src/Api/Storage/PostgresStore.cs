@@ -29,7 +29,7 @@ internal sealed class PostgresStore : IStore
         this.watch = watch;
         var settings = new NpgsqlConnectionStringBuilder(connectionString) { MaxAutoPrepare = 120, AutoPrepareMinUsages = 2, NoResetOnClose = true, IncludeErrorDetail = false };
         var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
-#pragma warning disable NPG9001 // see there
+#pragma warning disable NPG9001 // plug-ins are experimental in Npgsql, and the only way to send a list as it is
         builder.AddTypeInfoResolverFactory(new PostgresLists());
 #pragma warning restore NPG9001
         source = builder.Build();
