@@ -6,17 +6,35 @@ namespace Procedures.Tests;
 /// <summary>Where things lie beside the tests.</summary>
 public static class Repository
 {
+    private const int FirstPort = 20_000, Ports = 12_000;
+    // two runs on one machine begin apart
+    private static int lastPort = Environment.ProcessId % 24 * 500;
+
     public static string Root { get; } = FindRoot();
     public static string Peers => Path.Combine(Root, "tests", "peers");
 
     /// <summary>Debug or Release, whichever the tests were built as.</summary>
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
+    /// <summary>
+    /// One that nobody else here gets, and below those that the system hands out: a host may take a minute before it listens, and whoever came between would answer in its place.
+    /// </summary>
     public static int FreePort()
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
+        while (true)
+        {
+            var port = FirstPort + Interlocked.Increment(ref lastPort) % Ports;
+            try
+            {
+                using var listener = new TcpListener(IPAddress.Loopback, port);
+                listener.Start();
+                return port;
+            }
+            catch (SocketException taken) when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse)
+            {
+                // another program has it
+            }
+        }
     }
 
     private static string FindRoot()
