@@ -47,6 +47,9 @@ internal interface IStore : IAsyncDisposable
     /// <summary>What a statement adds so that two hosts do not take the same rows; empty where there is one host.</summary>
     string SkipLocked { get; }
 
+    /// <summary>Works while no other host does under the same name; see <see cref="Turns"/>.</summary>
+    Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => work();
+
     /// <summary>A host is going to work here, until the store is disposed of; refuses where only one may and another does.</summary>
     Task OwnAsync(CancellationToken cancel = default) => Task.CompletedTask;
 

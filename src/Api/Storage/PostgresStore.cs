@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage;
 
 /// <summary>
 /// PostgreSQL: a step is two round trips. The first reads; the second is one batch of prepared statements, which the server takes as one transaction.
-/// Keys, not locks, decide races.
+/// Keys, not locks, decide races within a case.
 /// </summary>
 internal sealed class PostgresStore : IStore
 {
@@ -71,6 +71,16 @@ internal sealed class PostgresStore : IStore
     {
         await using var connection = await source.OpenConnectionAsync(cancel);
         return await WriteAsync(connection, calls, cancel);
+    }
+
+    // the lock ends with its transaction, also when the host dies
+    public async Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work)
+    {
+        await using var connection = await source.OpenConnectionAsync();
+        await using var transaction = await connection.BeginTransactionAsync();
+        await using var command = new NpgsqlCommand("select pg_advisory_xact_lock(hashtextextended($1, 0))", connection, transaction) { Parameters = { new() { Value = name } } };
+        await command.ExecuteNonQueryAsync();
+        return await work();
     }
 
     public bool IsPassing(Exception exception) => exception is NpgsqlException { IsTransient: true } or TimeoutException

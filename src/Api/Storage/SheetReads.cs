@@ -61,13 +61,22 @@ public sealed class SheetReads
         where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and w.sheet_group = $4 and w.{ByClass.Open}
         """, Case, Str, Str, Str);
 
-    private static readonly Statement Done = new(
-        $"""
-        select distinct w.case_id, w.step from sub_cases s join work_items w on w.case_id = s.case_id
-        where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and w.sheet_group = $4 and w.state = 'done' and w.{ByClass.Open}
-        """, Case, Str, Str, Str);
+    // a sheet and those of the days to which its rows were put off
+    private const string OnAnyDay = "w.sheet_group >= $1 and w.sheet_group < $2";
 
-    private static readonly Statement Waiting = new($"select w.case_id, w.item from work_items w where w.sheet_group = $1 and w.state = 'open' and w.{ByClass.Open}", Str);
+    private static readonly Statement Waiting = new($"select w.case_id, w.step, w.sheet_group, w.item, w.version from work_items w where {OnAnyDay} and w.state = 'open' and w.{ByClass.Open}", Str, Str);
+
+    private static readonly Statement DoneInCampaign = new(
+        $"""
+        select w.case_id, w.step, w.sheet_group from sub_cases s join work_items w on w.case_id = s.case_id
+        where s.parent = $3 and s.unit_path >= $4 and s.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
+        """, Str, Str, Case, Str, Str);
+
+    private static readonly Statement DoneInPeriod = new(
+        $"""
+        select w.case_id, w.step, w.sheet_group from cases o join cases c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
+        where o.id = $3 and c.unit_path >= $4 and c.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
+        """, Str, Str, Case, Str, Str);
 
     private readonly IStore store;
     private readonly RegisterCache register;
@@ -114,23 +123,28 @@ public sealed class SheetReads
         return found;
     }
 
-    /// <summary>Cases of a campaign whose work on the sheet is done, each with the step; those in which it waits again are among them.</summary>
+    /// <summary>Cases that have or had work on a sheet, on whatever day and whoever has it, each with the step: to be counted, not shown.</summary>
     /// <param name="path">the way to the organisation whose sheet it is</param>
-    public async Task<IReadOnlyList<(CaseState State, string Step)>> DoneAsync(CaseId campaign, string path, SheetKey sheet, CancellationToken cancel = default)
+    /// <param name="like">outside a campaign, done work is that of the same procedure and period as one of these</param>
+    /// <param name="but">open work that is left out while it has this version</param>
+    public async Task<IReadOnlyList<(CaseState State, string Step)>> OthersAsync(
+        SheetKey sheet, string path, IEnumerable<CaseId> like, IReadOnlySet<(CaseId Case, int Item, int Version)> but, CancellationToken cancel = default)
     {
-        var found = new List<(CaseId Case, string Step)>();
-        await store.ReadAsync(cancel, new Query(Done.With(campaign, path, Campaigns.SubCaseList.EndOf(path), sheet.ToString()), row => found.Add((row.Case(0), row.Text(1)))));
+        var (found, known) = (new HashSet<(CaseId Case, string Step)>(), new HashSet<(CaseId Case, string Step)>());
+        var list = sheet with { On = null };
+        // the stroke follows the point
+        var (first, last, end) = (list.ToString(), $"{list}/", Campaigns.SubCaseList.EndOf(path));
+        void Add(Row row, HashSet<(CaseId, string)> to)
+        {
+            if (row.Text(2) is var key && (key == first || SheetKey.Read(key)?.Campaign == list.Campaign)) to.Add((row.Case(0), row.Text(1)));
+        }
+        IEnumerable<Call> done = list.Campaign is { } campaign ? [DoneInCampaign.With(first, last, campaign, path, end)] : like.Select(one => DoneInPeriod.With(first, last, one, path, end));
+        // what is open is read first, so that nothing is missed that is done in between
+        await store.ReadAsync(cancel,
+            [new Query(Waiting.With(first, last), row => Add(row, but.Contains((row.Case(0), row.Int(3), row.Int(4))) ? known : found)), .. done.Select(call => new Query(call, row => Add(row, found)))]);
+        found.ExceptWith(known);
         var states = await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), found.Select(one => one.Case));
         return [.. found.Select(one => (states[one.Case], one.Step))];
-    }
-
-    /// <summary>The open rows of a sheet, whoever has them: to be counted, not shown.</summary>
-    public async Task<IReadOnlyList<(CaseState State, WorkItem Item)>> WaitingAsync(SheetKey sheet, CancellationToken cancel = default)
-    {
-        var found = new List<(CaseId Case, int Item)>();
-        await store.ReadAsync(cancel, new Query(Waiting.With(sheet.ToString()), row => found.Add((row.Case(0), row.Int(1)))));
-        var states = await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), found.Select(one => one.Case));
-        return [.. found.Where(one => states[one.Case].Waits(one.Item)).Select(one => (states[one.Case], states[one.Case].WorkItems[one.Item]))];
     }
 
     /// <summary>Who else has typed into it since then, the last first.</summary>

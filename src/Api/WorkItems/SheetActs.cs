@@ -12,14 +12,19 @@ public sealed record SheetRowRequest(WorkItemKey Key, CompleteRequest? Completio
 /// Writes the rows of a shared sheet. Each is an ordinary act in its own case, in their order: one that is refused leaves the others alone, and sent twice it is done once. They are read
 /// together and share commits, so that a list of thousands takes seconds.
 /// </summary>
-public sealed class SheetActs(SheetReads sheets, CaseRunner runner, CaseLooks looks, WorkItemActs acts, Views views)
+public sealed class SheetActs(SheetReads sheets, CaseRunner runner, CaseLooks looks, WorkItemActs acts, QuotaGuard quota, Views views)
 {
     /// <summary>Why each row was not written; null where it was.</summary>
     public async Task<IReadOnlyList<Refusal?>> WriteAsync(Viewer viewer, SheetKey sheet, IReadOnlyList<SheetRowRequest> rows)
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
-        var results = await runner.HandleInOrderAsync([.. commands.Select(one => (one.Case.Id, one.Command))]);
-        foreach (var (one, result) in commands.Zip(results)) refusals[one.At] = CaseActs.Result(result).Refusal;
+        var written = await quota.WriteAsync([.. commands.Select(one => (one.Case, one.Command))], views.Context(viewer, Language.Vietnamese), async over =>
+        {
+            var within = commands.Where((_, at) => over[at] is null).ToArray();
+            var results = await runner.HandleInOrderAsync([.. within.Select(one => (one.Case.Id, one.Command))]);
+            return commands.Zip(over).Where(one => one.Second is not null).Concat(within.Zip(results.Select(result => CaseActs.Result(result).Refusal)));
+        });
+        foreach (var (one, refusal) in written) refusals[one.At] = refusal;
         // done or taken meanwhile: the act itself says what became of it
         foreach (var at in Missing(refusals, commands))
             refusals[at] = rows[at] is { PutOff: { } off } row ? (await acts.PutOffAsync(viewer, row.Key, off)).Refusal : (await acts.CompleteAsync(viewer, rows[at].Key, rows[at].Completion!)).Refusal;
@@ -30,7 +35,8 @@ public sealed class SheetActs(SheetReads sheets, CaseRunner runner, CaseLooks lo
     public async Task<IReadOnlyList<Refusal?>> CheckAsync(Viewer viewer, SheetKey sheet, IReadOnlyList<SheetRowRequest> rows)
     {
         var (refusals, commands) = await CommandsAsync(viewer, sheet, rows);
-        foreach (var (one, refusal) in commands.Zip(await looks.RefusalsOfAsync([.. commands.Select(one => (one.Case, one.Command))]))) refusals[one.At] = refusal;
+        (CaseState, Command)[] asked = [.. commands.Select(one => (one.Case, one.Command))];
+        foreach (var (one, refusal, over) in commands.Zip(await looks.RefusalsOfAsync(asked), await quota.RefusalsOfAsync(asked, views.Context(viewer, Language.Vietnamese)))) refusals[one.At] = refusal ?? over;
         foreach (var at in Missing(refusals, commands)) refusals[at] = Refusal.AlreadyDone;
         return refusals;
     }

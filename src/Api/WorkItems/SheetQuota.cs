@@ -13,16 +13,16 @@ namespace Procedures.Api.WorkItems;
 /// <param name="Field">the field of a row in which its grade stands; null: its votes say it</param>
 public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<OptionView> Grades, string? Field, IReadOnlyList<SheetQuotaGroup> Groups)
 {
-    /// <summary>Rows that were decided before: they count, and nobody changes them here.</summary>
-    internal IReadOnlyList<QuotaRow> Decided { get; init; } = [];
+    /// <summary>Rows of the same list that are not on this sheet: they count, and nobody changes them here.</summary>
+    internal IReadOnlyList<QuotaRow> Others { get; init; } = [];
     public OptionView Grade => Grades.First(grade => grade.Id == Drawn.Grade);
     public OptionView Lower => Grades.SkipWhile(grade => grade.Id != Drawn.Grade).Skip(1).FirstOrDefault() ?? Grade;
     public bool IsOver => Groups.Any(group => group.Refusal is not null);
 
     /// <param name="sheet">with what was typed in its fields</param>
-    /// <param name="counts">whether a row is decided with the sheet</param>
-    /// <param name="decided">rows of the same list that were decided before</param>
-    public static SheetQuota? Of(TogetherView sheet, Func<TogetherRowView, bool> counts, IReadOnlyList<QuotaRow> decided, Language language)
+    /// <param name="isDecided">whether a row is decided with the sheet; one that is not takes no place yet</param>
+    /// <param name="others">see <see cref="Others"/></param>
+    public static SheetQuota? Of(TogetherView sheet, Func<TogetherRowView, bool> isDecided, IReadOnlyList<QuotaRow> others, Language language)
     {
         TogetherRowView[] rows = [.. sheet.Lines.SelectMany(line => line.Rows).Where(row => row is { IsOpen: true, Item.Together.Quota: not null })];
         if (rows.FirstOrDefault()?.Item is not { } first) return null;
@@ -33,24 +33,26 @@ public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<
         OptionView[] grades = ballot is not null ? [.. ballot.Grades.Select(grade => new OptionView(grade.Id, grade.Short))] : [.. field?.Options ?? []];
         if (grades.All(grade => grade.Id != drawn.Grade)) return null;
         ImmutableArray<string> order = [.. grades.Select(grade => grade.Id)];
-        var counted = rows.Where(counts).ToDictionary(row => row.Key.ToString(), row => RowOf(row, field?.Id, drawn.Grade, order));
-        var groups = QuotaCounting.Count(drawn.Cap, order, drawn.Grade, drawn.Groups, counted.Values.Concat(decided), ballot?.Needed ?? 0);
+        var counted = rows.Select(row => RowOf(row, field?.Id, isDecided(row)));
+        var groups = QuotaCounting.Count(drawn.Cap, order, drawn.Grade, drawn.Groups, counted.Concat(others), ballot?.Needed ?? 0);
         var quota = new SheetQuota(drawn, drawn.Refuses, grades, field?.Id, []);
         var (best, lower) = (new Text(quota.Grade.Label), new Text(quota.Lower.Label));
         return quota with
         {
-            Decided = decided,
+            Others = others,
             Groups = [.. groups.Select(group => new SheetQuotaGroup(group.Name, group.Words(best, lower).In(language), group.Refusal(best)?.In(language), [.. group.Over], [.. group.Tied]) { IsGraded = group.Base > 0 })],
         };
     }
 
     /// <summary>The row as it stands in the form: somebody may have moved it down, or voted between equals.</summary>
-    private static QuotaRow RowOf(TogetherRowView row, string? chosen, string grade, ImmutableArray<string> order)
+    private static QuotaRow RowOf(TogetherRowView row, string? chosen, bool isDecided)
     {
         var own = row.Item!.Together!.Quota!.Row;
-        var now = Word(chosen) is { Length: > 0 } typed ? typed : own.Grade;
-        if (now == grade && Word(GradedFields.Down) == "true") now = order.ElementAtOrDefault(order.IndexOf(grade) + 1) ?? now;
-        return own with { Key = row.Key.ToString(), Grade = now, TieFor = int.TryParse(Word(GradedFields.TieFor), CultureInfo.InvariantCulture, out var votes) ? votes : null };
+        return own with
+        {
+            Key = row.Key.ToString(), Grade = Word(chosen) is { Length: > 0 } typed ? typed : own.Grade, TieFor = int.TryParse(Word(GradedFields.TieFor), CultureInfo.InvariantCulture, out var votes) ? votes : null,
+            TakesNoPlace = Word(GradedFields.Down) == "true" || !isDecided,
+        };
 
         string? Word(string? field) => field is null ? null : row.Item.Form.Fields.FirstOrDefault(one => one.Id == field)?.Value is not { } value ? null : value.ValueKind == JsonValueKind.String ? value.GetString() : value.GetRawText();
     }

@@ -92,7 +92,7 @@ public sealed record TogetherStepView(string Name, IReadOnlyList<WorkItemKey> It
 /// Reads work items as one sheet. Where the drawing does not say what stands where, what people write about the case itself (a number, a name, a person) has a column
 /// of its own; a date, a choice or a longer text holds for all. Votes, papers with a number and forms with rows then have sheets of their own.
 /// </summary>
-public sealed class Together(WorkItemQueries work, InboxReads inbox, SheetReads sheets, CaseLooks looks, DefinitionStore definitions, Views views)
+public sealed class Together(WorkItemQueries work, InboxReads inbox, SheetReads sheets, QuotaLists lists, DefinitionStore definitions, Views views)
 {
     /// <summary>More columns than these do not fit beside each other: then each case has its own page.</summary>
     private const int MostColumns = 4;
@@ -141,14 +141,17 @@ public sealed class Together(WorkItemQueries work, InboxReads inbox, SheetReads 
         return null;
     }
 
-    /// <summary>Rows of the same list that were decided before: they take places, and nobody moves them.</summary>
-    public async Task<IReadOnlyList<QuotaRow>> DecidedAsync(Viewer viewer, TogetherView sheet, Language language)
+    /// <summary>How the rows of a drawn sheet stand to their quota, with the others of their list; null: nobody counts them.</summary>
+    /// <param name="sheet">with what was typed in its fields</param>
+    /// <param name="isDecided">whether a row is decided with the sheet</param>
+    public async Task<SheetQuota?> QuotaAsync(Viewer viewer, TogetherView sheet, Func<TogetherRowView, bool> isDecided, Language language)
     {
-        if (sheet is not { Sheet: { Campaign: { } campaign } key } || sheet.Rows.All(row => row.Item?.Together?.Quota is null)) return [];
+        if (sheet.Sheet is not { } key) return null;
         var context = views.Context(viewer, language);
-        var waiting = sheet.Rows.Where(row => row.IsOpen).Select(row => row.Key.Case).ToHashSet();
-        var done = (await sheets.DoneAsync(campaign, context.Organisations.PathAt(key.Organisation, context.Today), key with { On = null })).Where(one => !waiting.Contains(one.State.Id)).ToArray();
-        return [.. (await looks.DecidedAsync(done, CaseActs.Actor(viewer, key.Organisation, context))).Select(row => row.Quota?.Row).OfType<QuotaRow>().Select((row, at) => row with { Key = $"decided-{at}", Fixed = true })];
+        OwnRow[] voted = [.. sheet.Rows.Where(row => row is { IsOpen: true, Item.Together.Quota: not null } && row.Item.Form.Fields.Any(field => field.Ballot is not null))
+            .Select(row => new OwnRow(row.Key, row.Item!.Version, row.Item.Step.Id, row.Item.Together!.Quota!.Row.Ballot))];
+        QuotaRow[] others = voted.Length == 0 ? [] : [.. (await lists.BesideAsync(key, voted, CaseActs.Actor(viewer, key.Organisation, context), context)).Values];
+        return SheetQuota.Of(sheet, isDecided, others, language);
     }
 
     /// <summary>Rows that were on the sheet when it was sent. Most of them are done or wait for a second person, and are read together; of others there is more to tell.</summary>

@@ -30,7 +30,7 @@ public sealed record DraftRequest(
 public sealed record DraftSaving(Draft? Saved, Refusal? Refusal = null, Draft? Other = null);
 
 /// <summary>Acts on work items for pages and the API alike.</summary>
-public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads cases, Drafts drafts, LoneQuota quota, Views views)
+public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads cases, Drafts drafts, QuotaGuard quota, Views views)
 {
     public Task<ActResult> CompleteAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Idempotency? idempotency = null) =>
         Wrong(request) is { } wrong ? Task.FromResult(ActResult.No(wrong)) : DoAsync(viewer, key, by => Command(key, request, by), idempotency);
@@ -45,7 +45,7 @@ public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads c
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } open) return (null, Refusal.AlreadyDone);
         var context = views.Context(viewer, Language.Vietnamese);
         var command = Command(key, request, Actor(viewer, open.State, open.Item, context));
-        if (await quota.RefusalOfAsync(open.State, open.Item, command, context) is { } over) return (null, over);
+        if (await quota.RefusalsOfAsync([(open.State, command)], context) is [{ } over]) return (null, over);
         var decision = await looks.TryAsync(open.State, command);
         return (decision as Accepted, (decision as Refused)?.Refusal);
     }
@@ -142,8 +142,7 @@ public sealed class WorkItemActs(CaseRunner runner, CaseLooks looks, CaseReads c
         if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is { } open)
         {
             var asked = command(Actor(viewer, open.State, open.Item, context));
-            if (asked is CompleteWorkItem completion && await quota.RefusalOfAsync(open.State, open.Item, completion, context) is { } over) return ActResult.No(over);
-            return CaseActs.Result(await runner.HandleAsync(key.Case, asked, idempotency));
+            return await quota.WriteAsync([(open.State, asked)], context, async refusals => refusals is [{ } over] ? ActResult.No(over) : CaseActs.Result(await runner.HandleAsync(key.Case, asked, idempotency)));
         }
         // Nothing open: the engine says what became of it, if the viewer may know that it was there at all.
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found || !found.Entries.SelectMany(entry => entry.Events).OfType<WorkItemOpened>().Any(opened => opened.Item.Id == key.Item))

@@ -11,7 +11,7 @@ using Procedures.Steps;
 namespace Procedures.Api.WorkItems;
 
 /// <summary>Reads single work items for one viewer.</summary>
-public sealed class WorkItemQueries(CaseReads cases, SheetReads sheets, Views views, CaseLooks looks, InboxQueries inbox, MemberReads members, DemoMode demo, Foreseen foreseen, LoneQuota quota)
+public sealed class WorkItemQueries(CaseReads cases, SheetReads sheets, Views views, CaseLooks looks, InboxQueries inbox, MemberReads members, DemoMode demo, Foreseen foreseen, QuotaGuard quota)
 {
     // more than one meeting deals with; the rest stands on the sheet
     private const int MostLines = 20;

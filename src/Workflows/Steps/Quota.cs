@@ -40,7 +40,7 @@ public sealed record Quota(string Rule, string Grade, Term Group)
         var group = Group.Of(values).Print();
         var row = new QuotaRow("", group, grade ?? "", Points is null ? null : values.At($"{Points}.{Scores.Sum}").Number, Votes is null ? 0 : values.At($"{Votes}.votes.{grade}").Whole ?? 0, Votes is null ? 0 : values.At($"{Votes}.base").Whole ?? 0)
         {
-            TieFor = Value.At(look.Typed, GradedFields.TieFor).Whole, Ballot = $"{look.Definition.Id}.{look.Step.Id}", IsOrganisation = look.Concerned is null,
+            TieFor = Value.At(look.Typed, GradedFields.TieFor).Whole, Ballot = $"{look.Definition.Id}.{look.Step.Id}.{look.Case.Occasion?.Period?.Id}", IsOrganisation = look.Concerned is null,
         };
         return new(look.Rule(Rule).Cap, Grade, Groups is null ? [] : look.Rule(Groups).Items, Within is { } place ? look.Place(place) : look.DecidedAt, Refuses?.Holds(values) ?? refuses, row);
     }

@@ -39,6 +39,12 @@ internal sealed class ASheet
     /// <summary>Types into the row of a case: "f.votes.good", "newDate".</summary>
     public void Type(CaseId @case, string input, object value) => Type(input.StartsWith("f.", StringComparison.Ordinal) ? $"f.{KeyOf(@case)}.{input[2..]}" : $"{input}.{KeyOf(@case)}", value);
 
+    /// <summary>Takes the tick out of these rows.</summary>
+    public void LeaveOut(IEnumerable<CaseId> cases)
+    {
+        foreach (var @case in cases) typed.Remove($"take.{KeyOf(@case)}");
+    }
+
     /// <summary>Who meets, and how many came; typed once for all rows.</summary>
     /// <param name="on">as it is typed: 22/11/2026</param>
     public void Meet(string on, int present, PersonId chair, PersonId minutesTaker, PersonId standIn, PersonId secondPerson, params PersonId[] tellers)
@@ -52,8 +58,9 @@ internal sealed class ASheet
 
     public async Task<SheetQuota> QuotaAsync()
     {
-        var filled = Form.Filled();
-        return SheetQuota.Of(filled, _ => true, await host.Get<Together>().DecidedAsync(viewer, filled, Language.Vietnamese), Language.Vietnamese).ShouldNotBeNull();
+        var form = Form;
+        var filled = form.Filled();
+        return (await host.Get<Together>().QuotaAsync(viewer, filled, row => form.IsCompleted(filled.LineOf(row)), Language.Vietnamese)).ShouldNotBeNull();
     }
 
     /// <summary>"Đưa xuống mức dưới": whoever is over the quota.</summary>

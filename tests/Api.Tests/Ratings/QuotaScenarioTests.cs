@@ -1,6 +1,5 @@
 using Procedures.Api.Seeds;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Ratings;
@@ -8,8 +7,6 @@ namespace Procedures.Api.Tests.Ratings;
 /// <summary>A fifth of those at "tốt" or better may be excellent, in each group of like post, over all cells of the committee that decides. Scenarios are called by their numbers.</summary>
 public sealed class QuotaScenarioTests
 {
-    private static BodyMember[] Standing => [.. TimersHost.Demo.BodyMembers.Where(seat => seat.Organisation == DemoProvince.Commune && seat.Body == Bodies.StandingCommittee)];
-
     [Fact]
     public async Task Scenario_5_fifteen_for_twelve_places_the_standing_committee_chooses_two_of_four_equals_and_three_become_good()
     {
@@ -39,7 +36,7 @@ public sealed class QuotaScenarioTests
         sheet.MoveDown(voted);
         (await sheet.QuotaAsync()).Groups.Single().ShouldSatisfyAllConditions(now => now.Refusal.ShouldBeNull(), now => now.Words.ShouldStartWith("Nhóm ngoài hệ thống chính trị: 12/12 "));
 
-        Meet(sheet, "10/12/2026");
+        TheRatingOf2026.AgreeToTheList(sheet, "10/12/2026");
         (await sheet.SendAsync()).ShouldBeEmpty();
         (await sheet.ConfirmAsync(rating.Campaign.As(Roles.OrganisationHead, DemoProvince.Commune))).ShouldBeEmpty();
         foreach (var member in (PersonId[])[.. equals[..2], .. higher]) (await rating.FoundAsync(member)).ShouldBe(("excellent", "list"));
@@ -65,40 +62,5 @@ public sealed class QuotaScenarioTests
         shown.Words.ShouldStartWith("Nhóm cán bộ, công chức, viên chức và ngoài hệ thống chính trị: 6/6 chỉ tiêu ");
         shown.Words.ShouldContain("(34 đồng chí ");
         shown.Refusal.ShouldBeNull();
-    }
-
-    [Fact]
-    public async Task Rows_that_are_decided_one_by_one_get_no_more_places_than_their_list_has()
-    {
-        await using var host = await TheRatingOf2026.StartAsync();
-        var rating = await TheRatingOf2026.LaunchedAsync(host);
-        PersonId[] members = [.. rating.WithoutPosts(DemoProvince.Commune).Take(10).Select(member => member.Id)];
-        await rating.MoveToAsync("2026-11-22T19:00");
-        foreach (var member in members) await rating.ReportAsync(member);
-        await rating.MoveToAsync("2026-12-10T08:00");
-        foreach (var member in members) await rating.Forms.DoAsync(rating.Of(member), "appraisal");
-        var (acts, deputy) = (host.Get<WorkItemActs>(), rating.Campaign.As(Roles.StandingDeputySecretary, DemoProvince.Commune));
-        var sheet = await rating.SheetAsync("decision", Roles.StandingDeputySecretary, DemoProvince.Commune);
-        Meet(sheet, "10/12/2026");
-        var rows = sheet.Requests();
-
-        // ten at "tốt" or better have two places: one is decided, one waits for the second person
-        (await acts.CompleteAsync(deputy, rows[0].Key, rows[0].Completion!)).Refusal.ShouldBeNull();
-        (await sheet.ConfirmAsync(rating.Campaign.As(Roles.OrganisationHead, DemoProvince.Commune))).ShouldBeEmpty();
-        (await acts.CompleteAsync(deputy, rows[1].Key, rows[1].Completion!)).Refusal.ShouldBeNull();
-
-        foreach (var refusal in new[] { await acts.CheckAsync(deputy, rows[2].Key, rows[2].Completion!), (await acts.CompleteAsync(deputy, rows[2].Key, rows[2].Completion!)).Refusal })
-            refusal.ShouldNotBeNull().Errors["down"].Single().Vi.ShouldBe("Nhóm ngoài hệ thống chính trị: mức Xuất sắc tối đa 2 đồng chí, danh sách đang có 3; đồng chí đưa 1 đồng chí xuống mức dưới.");
-        sheet.Type(rows[2].Key.Case, "f.down", "true");
-        (await acts.CompleteAsync(deputy, rows[2].Key, sheet.Requests()[2].Completion!)).Refusal.ShouldBeNull();
-    }
-
-    /// <summary>All nine of the standing committee agree to the list.</summary>
-    private static void Meet(ASheet sheet, string on)
-    {
-        var seats = Standing;
-        seats.Length.ShouldBe(9);
-        sheet.Meet(on, seats.Length, seats[0].Person, seats[3].Person, seats[5].Person, seats[2].Person, seats[4].Person);
-        sheet.Type("f.listFor", seats.Length);
     }
 }

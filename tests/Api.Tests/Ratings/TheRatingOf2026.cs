@@ -36,7 +36,8 @@ internal sealed class TheRatingOf2026
     public ARatingYear Campaign { get; }
     public ByExample Forms { get; }
 
-    public static Task<TimersHost> StartAsync(Func<RegisterSeed, RegisterSeed>? register = null) => TimersHost.StartAsync("2026-11-02T08:00", probationers: true, register: register);
+    public static Task<TimersHost> StartAsync(Func<RegisterSeed, RegisterSeed>? register = null, string? postgres = null) =>
+        TimersHost.StartAsync("2026-11-02T08:00", postgres: postgres, probationers: true, register: register);
 
     public static async Task<TheRatingOf2026> LaunchedAsync(TimersHost host)
     {
@@ -86,6 +87,15 @@ internal sealed class TheRatingOf2026
 
     /// <summary>The open rows that a post has on a shared sheet of the campaign.</summary>
     public Task<ASheet> SheetAsync(string sheet, string role, OrganisationId organisation) => ASheet.ReadAsync(host, Campaign.As(role, organisation), new SheetKey(sheet, organisation, null) { Campaign = Campaign.Id });
+
+    /// <summary>All nine of the commune's standing committee agree to the list.</summary>
+    public static void AgreeToTheList(ASheet sheet, string on)
+    {
+        BodyMember[] seats = [.. TimersHost.Demo.BodyMembers.Where(seat => seat.Organisation == DemoProvince.Commune && seat.Body == Bodies.StandingCommittee)];
+        seats.Length.ShouldBe(9);
+        sheet.Meet(on, seats.Length, seats[0].Person, seats[3].Person, seats[5].Person, seats[2].Person, seats[4].Person);
+        sheet.Type("f.listFor", seats.Length);
+    }
 
     /// <summary>The grade that a step has found, and how.</summary>
     public async Task<(string Grade, string How)> FoundAsync(PersonId member, string step = "decision-vote")

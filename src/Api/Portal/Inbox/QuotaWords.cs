@@ -14,7 +14,7 @@ internal static class QuotaWords
         {
             drawn.Cap.Part, drawn.Cap.Whole, drawn.Cap.AtLeast, drawn.Cap.Of, drawn.Cap.JoinBelow, drawn.Grade, drawn.Groups, quota.Field,
             grades = quota.Grades.Select(grade => grade.Id),
-            decided = quota.Decided.Select(row => new { row.Group, row.Grade }),
+            decided = quota.Others.Select(row => new { row.Group, Grade = row.TakesNoPlace && row.Grade == drawn.Grade ? quota.Lower.Id : row.Grade }),
             and = english ? " and " : " và ",
             words = english ? $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {Small(lower)} or better)" : $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
         }, JsonSerializerOptions.Web);

@@ -25,6 +25,9 @@ public sealed class SheetForm(TogetherView sheet, IFormCollection form)
     /// <summary>A line is written unless its tick was taken out. What has a page of its own can only be put off here.</summary>
     public bool IsTaken(TogetherLineView line) => line.IsAlone ? IsPutOff(line) : !form.ContainsKey(Name("version", line.Key)) || form.ContainsKey(Name("take", line.Key));
 
+    /// <summary>It is written, and not put off.</summary>
+    public bool IsCompleted(TogetherLineView line) => IsTaken(line) && !IsPutOff(line);
+
     /// <summary>Something stands in the line's columns that was not there when it was shown.</summary>
     public bool IsFilled(TogetherLineView line)
     {

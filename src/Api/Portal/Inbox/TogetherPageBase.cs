@@ -110,8 +110,7 @@ public abstract class TogetherPageBase : PortalPage
         return lines.Where(one => said.GetValueOrDefault(one.Row.Key) is { Count: > 0 }).ToDictionary(one => one.Key, one => said[one.Row.Key]);
     }
 
-    private async Task<SheetQuota?> CountAsync(TogetherView filled) =>
-        filled.Sheet is null ? null : SheetQuota.Of(filled, row => Typed?.IsTaken(filled.LineOf(row)) != false, await Reads.DecidedAsync(Viewer, filled, Language), Language);
+    private Task<SheetQuota?> CountAsync(TogetherView filled) => Reads.QuotaAsync(Viewer, filled, row => Typed?.IsCompleted(filled.LineOf(row)) != false, Language);
 
     /// <summary>Rows that were sent and still wait.</summary>
     private int[] LeftOver() => Left == All

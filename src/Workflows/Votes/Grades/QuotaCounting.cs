@@ -14,7 +14,9 @@ public sealed record QuotaRow(string Key, string Group, string Grade, decimal? P
     public int? TieFor { get; init; }
     /// <summary>Decided on another day: he takes a place, and nobody moves him.</summary>
     public bool Fixed { get; init; }
-    /// <summary>The ballot that grades him: a sheet may have several, of members, of committees and of their organisations, and each has places of its own.</summary>
+    /// <summary>He was moved down, or is not decided yet: at the grade of the quota he counts as one of the next lower.</summary>
+    public bool TakesNoPlace { get; init; }
+    /// <summary>The ballot that grades him: a sheet may have several, of members, of committees and of their organisations, or of two years, and each has places of its own.</summary>
     public string Ballot { get; init; } = "";
     public bool IsOrganisation { get; init; }
 }
@@ -56,9 +58,9 @@ public static class QuotaCounting
 
     private static IEnumerable<QuotaGroup> CountAlike(CapRule cap, ImmutableArray<string> grades, string grade, ImmutableArray<string> groups, IEnumerable<QuotaRow> rows, int tieNeeded)
     {
-        var all = rows.ToLookup(row => row.Group);
-        string[] names = [.. groups.Where(all.Contains), .. all.Select(group => group.Key).Except(groups).Order(StringComparer.Ordinal)];
         var lower = grades.IndexOf(grade) + 1;
+        var all = rows.Select(row => row.TakesNoPlace && row.Grade == grade && lower < grades.Length ? row with { Grade = grades[lower] } : row).ToLookup(row => row.Group);
+        string[] names = [.. groups.Where(all.Contains), .. all.Select(group => group.Key).Except(groups).Order(StringComparer.Ordinal)];
         return cap.Together([.. names.Select(name => all[name].Count())]).Select(joined =>
         {
             var group = joined.SelectMany(at => all[names[at]]).ToArray();

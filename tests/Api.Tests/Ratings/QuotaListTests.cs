@@ -1,0 +1,189 @@
+using Procedures.Api.Access;
+using Procedures.Api.Cases;
+using Procedures.Api.Seeds;
+using Procedures.Api.Storage;
+using Procedures.Api.Tests.Campaigns;
+using Procedures.Api.Tests.Timers;
+using Procedures.Api.WorkItems;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Tests;
+
+namespace Procedures.Api.Tests.Ratings;
+
+/// <summary>Ten who are all proposed as excellent have two places, however and whenever their rows are decided.</summary>
+public abstract class QuotaListTests : IAsyncDisposable
+{
+    private const string OneTooMany = "mức Xuất sắc tối đa 2 đồng chí, danh sách đang có 3; đồng chí đưa 1 đồng chí xuống mức dưới.";
+
+    private TimersHost host = null!;
+    private TheRatingOf2026 rating = null!;
+
+    /// <summary>Connection string of PostgreSQL; null: a SQLite file.</summary>
+    private protected abstract Task<string?> DatabaseAsync();
+
+    private Viewer Deputy => As(Roles.StandingDeputySecretary);
+    private Viewer SecondPerson => As(Roles.OrganisationHead);
+    private SheetKey OfMembers => new("decision", DemoProvince.Commune, null) { Campaign = rating.Campaign.Id };
+    private MemberRecord[] Ten => rating.WithoutPosts(DemoProvince.Commune)[..10];
+
+    public async ValueTask DisposeAsync()
+    {
+        GC.SuppressFinalize(this);
+        if (host is not null) await host.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Rows_that_are_decided_one_by_one_get_no_more_places_than_their_list_has()
+    {
+        await ProposeAsync();
+        var (acts, sheet) = (host.Get<WorkItemActs>(), await MeetAsync(OfMembers));
+        var rows = sheet.Requests();
+
+        // one is decided, one waits for the second person
+        (await acts.CompleteAsync(Deputy, rows[0].Key, rows[0].Completion!)).Refusal.ShouldBeNull();
+        (await sheet.ConfirmAsync(SecondPerson)).ShouldBeEmpty();
+        (await acts.CompleteAsync(Deputy, rows[1].Key, rows[1].Completion!)).Refusal.ShouldBeNull();
+
+        foreach (var refusal in new[] { await acts.CheckAsync(Deputy, rows[2].Key, rows[2].Completion!), (await acts.CompleteAsync(Deputy, rows[2].Key, rows[2].Completion!)).Refusal })
+            refusal.ShouldNotBeNull().Errors["down"].Single().Vi.ShouldBe($"Nhóm ngoài hệ thống chính trị: {OneTooMany}");
+        sheet.Type(rows[2].Key.Case, "f.down", "true");
+        (await acts.CompleteAsync(Deputy, rows[2].Key, sheet.Requests()[2].Completion!)).Refusal.ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Rows_that_wait_for_the_second_person_keep_their_places_and_those_left_out_count_among_the_group()
+    {
+        var cases = await ProposeAsync();
+        var sheet = await MeetAsync(OfMembers);
+        sheet.LeaveOut(cases[2..]);
+        Words(await sheet.QuotaAsync()).ShouldBe(("2/2", null));
+        (await sheet.SendAsync(cases[..2])).ShouldBeEmpty();
+
+        var rest = await MeetAsync(OfMembers);
+        rest.LeaveOut(cases[3..]);
+        Words(await rest.QuotaAsync()).ShouldBe(("3/2", OneTooMany));
+        (await rest.SendAsync(cases[2])).ShouldHaveSingleItem().Code.ShouldBe("over-quota");
+    }
+
+    [Fact]
+    public async Task A_row_that_was_put_off_and_decided_on_its_day_has_taken_a_place_of_the_list()
+    {
+        var cases = await ProposeAsync();
+        var sheet = await MeetAsync(OfMembers);
+        foreach (var one in cases[..2])
+        {
+            sheet.Type(one, "newDate", "11/12/2026");
+            sheet.Type(one, "reason", "Chờ xác minh");
+        }
+        Words(await sheet.QuotaAsync()).Places.ShouldBe("8/2");
+        (await sheet.SendAsync(cases[..2])).ShouldBeEmpty();
+        await rating.MoveToAsync("2026-12-11T08:00");
+        var later = await MeetAsync(OfMembers with { On = new(2026, 12, 11) }, "11/12/2026");
+        Words(await later.QuotaAsync()).ShouldBe(("2/2", null));
+        (await later.SendAsync()).ShouldBeEmpty();
+        (await later.ConfirmAsync(SecondPerson)).ShouldBeEmpty();
+
+        var rest = await MeetAsync(OfMembers, "11/12/2026");
+        rest.LeaveOut(cases[3..]);
+        Words(await rest.QuotaAsync()).ShouldBe(("3/2", OneTooMany));
+    }
+
+    [Fact]
+    public async Task Leaders_have_no_campaign_and_share_the_places_of_their_year_over_all_sittings()
+    {
+        var cases = await ProposeLeadersAsync();
+        var list = new SheetKey("decision", DemoProvince.Commune, null);
+        var first = await MeetAsync(list);
+        (await first.SendAsync(cases[..2])).ShouldBeEmpty();
+        (await first.ConfirmAsync(SecondPerson)).ShouldBeEmpty();
+        await new ByExample(host).DoAsync(cases[0], "decision");
+        (await host.StateAsync(cases[0])).Status.ShouldBe(CaseStatus.Finished);
+
+        var second = await MeetAsync(list);
+        second.LeaveOut(cases[3..]);
+        Words(await second.QuotaAsync()).ShouldBe(("3/2", OneTooMany));
+        (await second.SendAsync(cases[2])).ShouldHaveSingleItem().Errors["down"].Single().Vi.ShouldBe($"Nhóm lãnh đạo, quản lý: {OneTooMany}");
+    }
+
+    [Fact]
+    public Task Of_ten_who_ask_for_a_place_at_the_same_moment_two_get_one() => AllAtOnceAsync();
+
+    /// <param name="other">a second host, which takes every other row</param>
+    private protected async Task AllAtOnceAsync(Func<Task<TimersHost>>? other = null)
+    {
+        await ProposeAsync();
+        var rows = (await MeetAsync(OfMembers)).Requests();
+        await using var second = other is null ? null : await other();
+        var results = await Task.WhenAll(rows.Select((row, at) => Task.Run(async () => at % 2 == 0
+            ? (await host.Get<WorkItemActs>().CompleteAsync(Deputy, row.Key, row.Completion!)).Refusal
+            : (await (second ?? host).Get<SheetActs>().WriteAsync(Deputy, OfMembers, [row])).Single())));
+        results.Select(refusal => refusal?.Code).Order().ShouldBe([null, null, .. Enumerable.Repeat("over-quota", 8)]);
+    }
+
+    private async Task<CaseId[]> ProposeAsync()
+    {
+        rating = await TheRatingOf2026.LaunchedAsync(host = await TheRatingOf2026.StartAsync(postgres: await DatabaseAsync()));
+        await rating.MoveToAsync("2026-11-22T19:00");
+        foreach (var member in Ten) await rating.ReportAsync(member.Id);
+        await rating.MoveToAsync("2026-12-10T08:00");
+        foreach (var member in Ten) await rating.Forms.DoAsync(rating.Of(member.Id), "appraisal");
+        return [.. Ten.Select(member => rating.Of(member.Id))];
+    }
+
+    /// <summary>Holders of a post whom the commune manages, from the last quarter on.</summary>
+    private async Task<CaseId[]> ProposeLeadersAsync()
+    {
+        var cell = DemoProvince.GrassrootsCell;
+        var leaders = TheRatingOf2026.MembersOf(cell)[..10];
+        host = await TimersHost.StartAsync("2026-12-10T08:00", postgres: await DatabaseAsync(), register: seed => seed with
+        {
+            Positions = [.. seed.Positions, .. leaders.Select((member, at) => new Position(900_000 + at, member.Id, member.Name, cell, Roles.OrganisationHead, new(2025, 7, 1)))],
+        });
+        var (forms, cases) = (new ByExample(host), new List<CaseId>());
+        foreach (var member in leaders)
+        {
+            var open = new OpenCase(CaseIds.New(), cell, new Subject(Subject.Member, member.Id, null, ""), CaseJson.Empty) { By = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune) };
+            var opened = await host.Runner.OpenAsync("leader-rating", open);
+            cases.Add(opened.ShouldBeOfType<RunResult.Done>((opened as RunResult.Refused)?.Refusal.Sentence.Vi).Case.Id);
+            await forms.DoAsync(open.Id, "open", new { firstQuarter = "4", posts = new[] { new { post = "Hiệu trưởng", collective = "Ban giám hiệu", highest = true, outside = true } } });
+            await forms.DoAsync(open.Id, "self-review", new { points = new { general = 30, results = 65 }, selfGrade = "excellent" });
+            await forms.BringAsync(open.Id, "appraisal");
+            await forms.DoAsync(open.Id, "appraisal", new { proposed = "excellent", reason = "Lý do mẫu" });
+        }
+        return [.. cases];
+    }
+
+    private Viewer As(string role) => Viewer.Of("", TimersHost.As(role, DemoProvince.Commune).Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+
+    private async Task<ASheet> MeetAsync(SheetKey key, string on = "10/12/2026")
+    {
+        var sheet = await ASheet.ReadAsync(host, Deputy, key);
+        TheRatingOf2026.AgreeToTheList(sheet, on);
+        return sheet;
+    }
+
+    /// <summary>What the page says of the one group, which always has all ten.</summary>
+    private static (string Places, string? Refusal) Words(SheetQuota quota)
+    {
+        var group = quota.Groups.ShouldHaveSingleItem();
+        group.Words.ShouldContain("(10 đồng chí ");
+        return (group.Words.Split(": ")[1].Split(' ')[0], group.Refusal?.Split(": ")[^1]);
+    }
+}
+
+public sealed class SqliteQuotaListTests : QuotaListTests
+{
+    private protected override Task<string?> DatabaseAsync() => Task.FromResult<string?>(null);
+}
+
+[Trait("needs", "postgres")]
+public sealed class PostgresQuotaListTests(PostgresServer server) : QuotaListTests
+{
+    private string? database;
+
+    private protected override async Task<string?> DatabaseAsync() => database = await server.NewDatabaseAsync();
+
+    [Fact]
+    public Task Two_hosts_give_no_place_twice() => AllAtOnceAsync(() => TimersHost.StartAsync("2026-12-10T08:00", postgres: database, join: true));
+}
