@@ -40,7 +40,7 @@ public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<
         return quota with
         {
             Others = others,
-            Groups = [.. groups.Select(group => new SheetQuotaGroup(group.Name, group.Words(best, lower).In(language), group.Refusal(best)?.In(language), [.. group.Over], [.. group.Tied]) { IsGraded = group.Base > 0 })],
+            Groups = [.. groups.Select(group => new SheetQuotaGroup(group.Name, group.Words(best, lower).In(language), group.Refusal(best)?.In(language), [.. group.Over], [.. group.Tied], group.Move.In(language)) { IsGraded = group.Base > 0 })],
         };
     }
 
@@ -62,7 +62,8 @@ public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<
 /// <param name="Refusal">why the list cannot be decided as it stands; null: nobody is over</param>
 /// <param name="Over">rows that get none of the places</param>
 /// <param name="Tied">rows between which the body has to choose</param>
-public sealed record SheetQuotaGroup(string Name, string Words, string? Refusal, IReadOnlyList<string> Over, IReadOnlyList<string> Tied)
+/// <param name="Move">"Đưa 2 đơn vị xuống mức dưới"</param>
+public sealed record SheetQuotaGroup(string Name, string Words, string? Refusal, IReadOnlyList<string> Over, IReadOnlyList<string> Tied, string Move)
 {
     /// <summary>Somebody has a grade that counts.</summary>
     public bool IsGraded { get; init; }

@@ -38,6 +38,9 @@ public sealed record QuotaGroup(string Name, int Base, int Allowed, int Count, I
     public Text Words(Text grade, Text lower) => new(
         $"Nhóm {Name}: {Count}/{Allowed} chỉ tiêu {Small(grade.Vi)} ({Base} {Those} từ {lower.Vi} trở lên)", $"Group {Name}: {Count} of {Allowed} places at {Small(grade.En)} ({Base} at {Small(lower.En)} or better)");
 
+    /// <summary>What moves those who are over.</summary>
+    public Text Move => new($"Đưa {Over.Length} {Those} xuống mức dưới", $"Move {Over.Length} to the grade below");
+
     /// <summary>Why the list cannot be decided as it stands; null: nobody is over.</summary>
     public Text? Refusal(Text grade) => !IsOver ? null
         : Tied.IsEmpty ? new($"Nhóm {Name}: mức {grade.Vi} tối đa {Allowed} {Those}, danh sách đang có {Count}; đồng chí đưa {Over.Length} {Those} xuống mức dưới.", $"Group {Name} may have {Allowed} at {grade.En}, the list has {Count}; move {Over.Length} to the grade below.")

@@ -59,6 +59,7 @@ public sealed class QuotaCountingTests
         QuotaRow[] members = [.. Rows(3, "good", 80, 15, "good").Select(row => row with { Ballot = "member-rating.decision-vote" })];
         Count([.. cells, .. members]).Select(group => group.Words(new("Xuất sắc"), new("Tốt")).Vi).ShouldBe(
             ["Nhóm ngoài hệ thống chính trị: 0/0 chỉ tiêu xuất sắc (3 đồng chí từ Tốt trở lên)", "Nhóm chi bộ: 10/2 chỉ tiêu xuất sắc (10 đơn vị từ Tốt trở lên)"]);
+        Count([.. cells.Select((row, at) => row with { Points = 90 + at })]).Single().Move.Vi.ShouldBe("Đưa 8 đơn vị xuống mức dưới");
     }
 
     [Fact]
