@@ -20,7 +20,7 @@ public sealed class AddressesTests
     {
         var words = new SealedWords(new EphemeralDataProtectionProvider());
         var seal = words.Seal("  Nguyễn Văn Mẫu ")!;
-        seal.ShouldNotContain("Nguy");
+        seal.ShouldNotContain("Nguy", Case.Sensitive);
         words.Open(seal).ShouldBe("Nguyễn Văn Mẫu");
         words.Open(seal[..^2]).ShouldBeNull();
         new SealedWords(new EphemeralDataProtectionProvider()).Open(seal).ShouldBeNull();

@@ -109,14 +109,14 @@ public sealed partial class TypedWorkTests(AHost host) : IClassFixture<AHost>
     {
         var browser = await PortalSession.SignInAsync(host, host.Secretary);
         var form = await browser.GetAsync("/cases/start/admission");
-        var back = await RedirectAsync(browser.PostAsync("/cases/start/admission", form, "start", ("organisation", $"{host.Cell}"), ("name", "Người xin vào Đảng \"901\""), ("birthDate", "31/2/1998")));
-        back.ShouldNotContain("901");
+        var back = await RedirectAsync(browser.PostAsync("/cases/start/admission", form, "start", ("organisation", $"{host.Cell}"), ("name", "Người xin vào Đảng \"Mauthu901\""), ("birthDate", "31/2/1998")));
+        back.ShouldNotContain("Mauthu901");
         var page = WebUtility.HtmlDecode(await browser.GetAsync(back));
-        page.ShouldContain("Người xin vào Đảng \"901\"");
+        page.ShouldContain("Người xin vào Đảng \"Mauthu901\"");
         page.ShouldContain("ngày 31/02/1998 không có trong lịch");
         // whoever signs in at the same browser finds an empty form
         await browser.SignInAsync(host.UserWith("committee-secretary"));
-        WebUtility.HtmlDecode(await browser.GetAsync(back)).ShouldNotContain("901");
+        WebUtility.HtmlDecode(await browser.GetAsync(back)).ShouldNotContain("Mauthu901");
     }
 
     [Fact]
