@@ -16,7 +16,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseLooks look
     public IReadOnlyList<ProcedureRowView> List(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        return [.. definitions.Published.Select(each => new ProcedureRowView(each.Id, each.Version, context.Say(each.Name), Places(each, context).Count > 0, each.SubjectKind))];
+        return [.. definitions.Published.Select(each => new ProcedureRowView(each.Id, each.Version, context.Say(each.Name), StartPlaces(each, context).Count > 0, each.SubjectKind))];
     }
 
     /// <summary>The procedure with its start form; null when there is none. <paramref name="organisation"/>: where the case would be opened, else the first place where the viewer may.</summary>
@@ -24,7 +24,7 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseLooks look
     {
         if (definitions.Latest(id) is not { } definition) return null;
         var context = views.Context(viewer, language);
-        var places = Places(definition, context);
+        var places = StartPlaces(definition, context);
         var at = organisation is { } asked && places.Contains(new OrganisationId(asked)) ? new OrganisationId(asked) : places.Count > 0 ? places[0] : (OrganisationId?)null;
         var fields = at is { } place ? await FormAsync(definition, place, viewer, context) : FieldViews.Of(Intake(definition)?.Fields ?? [], FormSources.None, context);
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct().ToArray();
@@ -69,16 +69,18 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseLooks look
     }
 
     /// <summary>The cells (for a case about an organisation: the organisations) at which one of the viewer's posts may open a case, the nearest first.</summary>
-    private static List<OrganisationId> Places(Definition definition, ViewContext context)
+    private static List<OrganisationId> StartPlaces(Definition definition, ViewContext context)
     {
         var directory = context.Organisations;
         bool Opens(OrganisationId id) => definition.SubjectKind == Subject.OrganisationKind || OrganisationTypes.IsCell(directory.TypeAt(id, context.Today));
+        OrganisationId? PlaceOf(string of, OrganisationId id) =>
+            of == Places.Decider ? context.Competence.Find(definition.Matter, id, context.Today, directory)?.Decider : directory.Place(of, id, context.Today);
         var places = new List<OrganisationId>();
         foreach (var post in context.Viewer.Posts.OrderByDescending(post => post.Path.Length))
             foreach (var who in definition.Start.Who.Where(who => who.Role is not null))
                 places.AddRange(who.Of is null or "cell"
                     ? Stands(post, who.Role!, post.Organisation, context) && Opens(post.Organisation) ? [post.Organisation] : []
-                    : post.Role == who.Role ? directory.WithinAt(post.Organisation, context.Today).Where(id => Opens(id) && directory.Place(who.Of, id, context.Today) == post.Organisation)
+                    : post.Role == who.Role || who.Of == Places.Decider && Stands(post, who.Role!, post.Organisation, context) ? directory.WithinAt(post.Organisation, context.Today).Where(id => Opens(id) && PlaceOf(who.Of, id) == post.Organisation)
                     : []);
         return [.. places.Distinct()];
     }

@@ -46,6 +46,15 @@ public sealed class CaseShapeTests(AHost host) : IClassFixture<AHost>
         start.GetProperty("mayStart").GetBoolean().ShouldBeFalse();
     }
 
+    [Theory, InlineData("rating-complaint"), InlineData("leader-rating"), InlineData("committee-congress"), InlineData("committee-supplement")]
+    public async Task The_officer_of_the_committee_that_decides_is_offered_what_he_may_start(string procedure)
+    {
+        var offered = new List<bool>();
+        foreach (var officer in host.Accounts.Where(account => account.Text("role").EndsWith("organisation-officer", StringComparison.Ordinal)))
+            offered.Add((await (await host.AsAsync(officer.Text("userName"))).GetAsync($"/api/procedures/{procedure}").JsonAsync()).GetProperty("start").GetProperty("mayStart").GetBoolean());
+        offered.ShouldContain(true);
+    }
+
     [Fact]
     public async Task An_opened_case_waits_at_its_intake()
     {
