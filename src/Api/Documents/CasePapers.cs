@@ -40,9 +40,9 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
                     case CaseMoved moved: at = moved.To; break;
                     case WorkItemCompleted completed:
                         done = completed.Data;
-                        Print(entry, completed.Step, completed.Outcome, completed.Data, completed.On, completed.Body, completed.Next is not null);
+                        Print(entry, completed.Step, completed.Outcome, completed.Data, completed.On, completed.Body, completed.Handler, completed.Next is not null);
                         break;
-                    case InterruptRaised raised: Print(entry, raised.Interrupt, raised.Interrupt, raised.Data, raised.On); break;
+                    case InterruptRaised raised: Print(entry, raised.Interrupt, raised.Interrupt, raised.Data, raised.On, handler: raised.Handler); break;
                     case PaperIssued { Paper: var paper } when definition.Papers.FirstOrDefault(one => one.Code == paper.Code && one.IsOf(paper.Step, DocumentStep.Issued)) is { } drawn:
                         Add(entry, drawn, paper.Number, paper.Date, paper.Issuer, paper.Step, drawn.Rows is { } rows ? Row(done, rows, issued++) : null);
                         break;
@@ -55,27 +55,29 @@ internal sealed class CasePapers(Definition definition, OrganisationDirectory or
         return papers;
     }
 
+    /// <param name="handler">the organisation whose post did it; null: the case's own, or the history does not say</param>
     /// <param name="isPart">a part of the step was finished: only a paper that is drawn for it is printed</param>
-    private void Print(CaseEntry entry, string step, string outcome, JsonElement data, DateOnly on, Seat? body = null, bool isPart = false)
+    private void Print(CaseEntry entry, string step, string outcome, JsonElement data, DateOnly on, Seat? body = null, OrganisationId? handler = null, bool isPart = false)
     {
         // the paper that the step issues is told by its own event
         var issued = (definition.Nodes.GetValueOrDefault(step) as HumanStep)?.Issues?.Code;
         foreach (var drawn in definition.Papers.Where(paper => paper.Code != issued && paper.IsOf(step, outcome) && (!isPart || !paper.Outcomes.IsEmpty)))
         {
             var date = drawn.DateField is { } field && data.ValueKind == JsonValueKind.Object && data.TryGetProperty(field, out var value) && Value.From(value).Day is { } day ? day : on;
-            Add(entry, drawn, null, date, IssuerOf(drawn, entry, date, body), step, null);
+            Add(entry, drawn, null, date, IssuerOf(drawn, entry, date, body, definition.IsHandledAt(step, drawn.Issuer) ? handler : null), step, null);
         }
     }
 
     private void Add(CaseEntry entry, PrintedPaper drawn, string? number, DateOnly date, OrganisationId issuer, string step, JsonElement? row) =>
         papers = papers.Add(new CasePaper($"{step}-{papers.Count(paper => paper.Step == step) + 1}", $"{entry.Number}-{papers.Count(paper => paper.Entry == entry.Number) + 1}", entry.Number, drawn, number, date, issuer, step, null, row));
 
-    private OrganisationId IssuerOf(PrintedPaper drawn, CaseEntry entry, DateOnly on, Seat? body) => drawn.Issuer switch
+    /// <param name="handler">the issuer as the history has it: the table alone does not know whom the case is about, nor what was voted</param>
+    private OrganisationId IssuerOf(PrintedPaper drawn, CaseEntry entry, DateOnly on, Seat? body, OrganisationId? handler) => drawn.Issuer switch
     {
         PrintedPaper.Body => body?.Organisation ?? at,
         IssuedDocument.Handler => entry.Organisation ?? at,
-        "decider" => competence.Find(definition.Matter, at, on, organisations)?.Decider ?? at,
-        "proposer" => competence.Find(definition.Matter, at, on, organisations)?.Proposer ?? at,
+        Places.Decider => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Decider ?? at,
+        Places.Proposer => handler ?? competence.Find(definition.Matter, at, on, organisations)?.Proposer ?? at,
         var place => organisations.Place(place, at, on) ?? at,
     };
 

@@ -41,7 +41,7 @@ public sealed record PaperPreview(IReadOnlyList<PrintedPaperView> Papers, Refusa
 /// Prints papers through the gate of their case: what the viewer may not know of the case is not there to be printed. A paper says what was known when
 /// it came about, whatever happened since.
 /// </summary>
-internal sealed class PaperQueries(CaseReads cases, MemberReads members, WorkItemActs acts, Views views, PaperPress press, ListedCases listed, RegisterCache register, PaperCodes codes)
+internal sealed class PaperQueries(CaseReads cases, MemberReads members, WorkItemActs acts, CaseLooks looks, Views views, PaperPress press, ListedCases listed, RegisterCache register, PaperCodes codes)
 {
     /// <summary>What the last of these papers of a case says, for a template that is tried on it; null: the case has none, or none for these eyes.</summary>
     public async Task<(PrintedPaper Paper, Dictionary<string, object?> Words, string Case)?> WordsAsync(Viewer viewer, CaseId id, Func<PrintedPaper, bool> wanted)
@@ -89,6 +89,7 @@ internal sealed class PaperQueries(CaseReads cases, MemberReads members, WorkIte
         return new PaperWriter(paper, state, made, definition, vietnamese, people)
         {
             Comments = PaperWriter.CommentsIn(entries, paper.Entry),
+            Competence = paper.Drawn.Grounds.Contains(PrintedPaper.ByCompetence) ? await looks.CompetenceOfPaperAsync(state, paper.Date) : null,
             List = [.. rows.Select((row, at) => new PaperWriter(paper with { Step = row.Step }, row.State, made, row.Drawing, vietnamese, people).AsRow(at + 1))],
             Missing = paper.Drawn.List ? await listed.WithoutAsync(paper, state, drawings, viewer, vietnamese) : [],
             Quotas = paper.Drawn.List && type.TextOf(paper.Drawn.Template).Contains("{{#each quotas}}", StringComparison.Ordinal) ? await listed.QuotasAsync(paper, state, definition, rows, viewer, vietnamese) : [],

@@ -29,6 +29,8 @@ internal sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry en
     public IReadOnlyDictionary<string, string> Comments { get; init; } = new Dictionary<string, string>();
     /// <summary>How its groups stand to the places that they have at a grade.</summary>
     public IReadOnlyList<string> Quotas { get; init; } = [];
+    /// <summary>The row of the competence table that fits the case; null: none does, or the paper cites none.</summary>
+    public Competence? Competence { get; init; }
 
     public Dictionary<string, object?> Write()
     {
@@ -85,8 +87,7 @@ internal sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry en
         foreach (var id in paper.Drawn.Grounds)
             if (id == PrintedPaper.ByCompetence)
             {
-                if (vietnamese.Competence.Find(definition.Matter, state.Organisation, paper.Date, vietnamese.Organisations) is { } table)
-                    yield return (table.State == "assumed" ? null : table.Basis, new(table.Basis, table.Basis), null);
+                if (Competence is { } table) yield return (table.State == "assumed" ? null : table.Basis, new(table.Basis, table.Basis), null);
             }
             else if (InForce(id) is { } rule) yield return (rule.Basis?.InFull, new(rule.ViWithSource, rule.EnWithSource), rule.Id);
     }
@@ -104,7 +105,7 @@ internal sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry en
         foreach (var id in paper.Drawn.Grounds)
             if (id == PrintedPaper.ByCompetence)
             {
-                if (vietnamese.Competence.Find(definition.Matter, state.Organisation, paper.Date, vietnamese.Organisations) is { State: "assumed" } table) yield return (new(table.Basis, table.Basis), null);
+                if (Competence is { State: "assumed" } table) yield return (new(table.Basis, table.Basis), null);
             }
             else if (InForce(id) is { State: Rules.Confidence.Assumed } rule) yield return (new(rule.Vi, rule.En), rule.Id);
         foreach (var (step, visit) in state.Visits)

@@ -49,8 +49,11 @@ internal sealed class SimulatedPapers(Simulations simulations, RegisterCache reg
         var names = province.Register.Persons.ToDictionary(person => person, person => province.Register.History(person)[^1].Record.Name);
         return province.Cases.SelectMany(one => CasePapers.Of(one.Entries, one.Definition, context).Select(paper =>
         {
-            PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) =>
-                new(paper, PaperQueries.AsOf(one.Entries, paper.Entry), one.Entries.First(entry => entry.Number == paper.Entry), one.Definition, context, names) { List = list, Comments = PaperWriter.CommentsIn(one.Entries, paper.Entry) };
+            var state = PaperQueries.AsOf(one.Entries, paper.Entry);
+            PaperWriter Writer(IReadOnlyList<Dictionary<string, object?>> list) => new(paper, state, one.Entries.First(entry => entry.Number == paper.Entry), one.Definition, context, names)
+            {
+                List = list, Comments = PaperWriter.CommentsIn(one.Entries, paper.Entry), Competence = province.CompetenceOfPaper(one, state, paper.Date),
+            };
             // a paper for many cases has a row for this one
             return (one.Definition.Id, paper, Writer(paper.Drawn.List ? [Writer([]).AsRow(1)] : []));
         }));

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Procedures.Api.Cases;
 using Procedures.Definitions;
+using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage;
@@ -117,6 +118,15 @@ public sealed class CaseLooks
         var current = await register.RefreshAsync(cancel);
         var definition = VersionOf(@case, current);
         return (OfferedInterrupt)await LookAsync(current, @case.Id, command.By, facts => OfferWork.LookAtInterrupt(@case, definition, facts, command, clock.Now), cancel);
+    }
+
+    /// <summary>The row of the competence table on which a paper of that day stands; null: none fits.</summary>
+    /// <param name="case">as it stood when the paper was made</param>
+    public async Task<Competence?> CompetenceOfPaperAsync(CaseState @case, DateOnly on, CancellationToken cancel = default)
+    {
+        var current = await register.RefreshAsync(cancel);
+        var definition = VersionOf(@case, current);
+        return ((OfferedCompetence)await LookAsync(current, @case.Id, Actor.Clock, facts => OfferWork.LookAtCompetence(@case, definition, facts, on, clock.Now), cancel)).Row;
     }
 
     /// <summary>What the first form of a procedure would offer.</summary>

@@ -54,6 +54,10 @@ public sealed record Definition
 
     public Node this[string id] => Nodes[id];
     public HumanStep Step(string id) => (HumanStep)Nodes[id];
+
+    /// <summary>Whether only posts of this place do a step or raise an interrupt: then whoever has handled it is that place.</summary>
+    public bool IsHandledAt(string id, string place) =>
+        ((Nodes.GetValueOrDefault(id) as HumanStep)?.Who ?? Interrupts.FirstOrDefault(one => one.Id == id)?.Who) is { IsEmpty: false } who && who.All(one => one.Of == place);
     public DossierLine? DossierLine(string code) => Dossier.FirstOrDefault(line => line.Code == code);
 
     /// <summary>Whether the paper of a dossier line comes about by this outcome of the step: it is issued there, or printed with the decision. Nobody can have checked it before.</summary>

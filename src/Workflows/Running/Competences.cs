@@ -14,6 +14,9 @@ internal sealed partial class Run
         return table.IsByGrade ? table.After(LastVoted) : table;
     }
 
+    /// <summary>The row on which a paper of that day stands. Its subject is what he was the day before: the paper itself may end his post.</summary>
+    internal Competence? CompetenceOfPaper(DateOnly on) => facts.Competence.Find(definition.Matter, State.Organisation, on, facts.Organisations, target => IsTarget(target, on.AddDays(-1)), TermOf);
+
     /// <summary>What the subject is by the register on a day: one of <see cref="CompetenceTargets"/>.</summary>
     internal string? TargetOn(DateOnly on) => Concerned is { } person ? CompetenceTargets.Of(person, facts.Member(person, on)?.State, IsManagedAbove(on), on, facts.Organisations) : null;
 

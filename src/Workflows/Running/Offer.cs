@@ -73,6 +73,9 @@ public sealed record OfferNeeds(ImmutableArray<FactKey> Keys) : OfferResult;
 /// <summary>What a withdrawal, a move or an event would be: the drawn interrupt that fits now (null: none) with the fields that it demands now, and what may be chosen in them.</summary>
 public sealed record OfferedInterrupt(Interrupt? Interrupt, ImmutableSortedDictionary<string, ImmutableArray<FieldOption>> Options) : OfferResult;
 
+/// <param name="Row">null: none fits</param>
+public sealed record OfferedCompetence(Competence? Row) : OfferResult;
+
 /// <summary>Looks at a work item without changing anything.</summary>
 public static class OfferWork
 {
@@ -109,6 +112,19 @@ public static class OfferWork
         try
         {
             return new Run(@case, definition, facts, command.By, now).OfferInterrupt(command);
+        }
+        catch (FactMissing missing)
+        {
+            return new OfferNeeds(missing.Keys);
+        }
+    }
+
+    /// <summary>The row of the competence table on which a paper of that day stands.</summary>
+    public static OfferResult LookAtCompetence(CaseState @case, Definition definition, Facts facts, DateOnly on, Instant now)
+    {
+        try
+        {
+            return new OfferedCompetence(new Run(@case, definition, facts, Actor.Clock, now).CompetenceOfPaper(on));
         }
         catch (FactMissing missing)
         {

@@ -126,6 +126,10 @@ public sealed partial class SimulatedProvince
     public Offer Look(SimulatedCase @case, int workItem, Actor by, JsonElement? typed = null) =>
         Ask(@case, facts => OfferWork.Look(@case.State, @case.Definition, facts, workItem, by, Now, typed)) is Offered offered ? offered.Offer : throw new InvalidOperationException("An offer was not answered.");
 
+    /// <param name="then">the case as it stood when the paper was made</param>
+    public Competence? CompetenceOfPaper(SimulatedCase @case, CaseState then, DateOnly on) =>
+        ((OfferedCompetence)Ask(@case, facts => OfferWork.LookAtCompetence(then, @case.Definition, facts, on, Now))).Row;
+
     /// <summary>Saves a form unfinished.</summary>
     public void SaveDraft(SimulatedCase @case, int workItem, JsonElement data) => drafts[(@case.Id, workItem)] = data.Clone();
 

@@ -17,9 +17,10 @@ internal static class ToldPapers
     private static readonly SimulationTables Tables = new(Files.Shipped.Competence, Files.Shipped.Rules, Files.Calendar);
 
     public static readonly ImmutableArray<Definition> Definitions = Read("admission", "recognition");
-    private static readonly ImmutableArray<Definition> Others = Read("branch-congress", "member-rating", "organisation-rating", "leader-rating", "rating-complaint", "commendation", "organisation-commendation");
+    private static readonly ImmutableArray<Definition> Others = Read("branch-congress", "member-rating", "organisation-rating", "leader-rating", "rating-complaint", "commendation", "organisation-commendation",
+        "member-discipline", "organisation-discipline", "discipline-appeal", "suspension");
 
-    public sealed record Told(string Procedure, string Code, string? Number, bool Lapsed, string Step, string Html, string[] Assumed);
+    public sealed record Told(string Procedure, string Code, string? Number, bool Lapsed, string Step, string Html, string[] Assumed, OrganisationId Issuer);
 
     /// <summary>Every paper of every case of the story.</summary>
     public static IReadOnlyList<Told> Of(string procedure, string given, string steps) => Printed(Run(procedure, given, steps).Province);
@@ -42,6 +43,6 @@ internal static class ToldPapers
     private static List<Told> Printed(SimulatedProvince province) =>
     [
         .. SimulatedPapers.Of(province).Select(one => new Told(one.Procedure, one.Paper.Drawn.Code, one.Paper.Number, one.Paper.LapsedOn is not null, one.Paper.Step, Press.Print(one.Paper.Drawn.Template, one.Writer.Write()),
-            [.. one.Writer.Assumed(Press.TextOf(one.Paper.Drawn.Template)).Select(value => value.Words.Vi).Distinct()])),
+            [.. one.Writer.Assumed(Press.TextOf(one.Paper.Drawn.Template)).Select(value => value.Words.Vi).Distinct()], one.Paper.Issuer)),
     ];
 }
