@@ -19,7 +19,7 @@ public sealed class QuotaGuard(QuotaLists lists, CaseLooks looks, Turns turns, V
         return rows is [var first, ..] ? await turns.TakeAsync($"quota {first.List}", async () => await write(await RefusalsAsync(commands, rows, context))) : await write(new Refusal?[commands.Count]);
     }
 
-    /// <summary>Why each cannot have the grade that this would give it; null: it can, or something else is wrong with the command.</summary>
+    /// <summary>Why each cannot have the grade that this would give it; null: the quota has nothing against it.</summary>
     public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(IReadOnlyList<(CaseState Case, Command Command)> commands, ViewContext context) => await RefusalsAsync(commands, await CountedAsync(commands), context);
 
     /// <summary>An example is one that is accepted.</summary>
@@ -55,9 +55,9 @@ public sealed class QuotaGuard(QuotaLists lists, CaseLooks looks, Turns turns, V
     {
         var (refusals, over) = (new Refusal?[commands.Count], await OverAsync(rows, context));
         if (over.Count == 0) return refusals;
-        // what else is wrong with a row is said first
+        // what else is wrong with a row is said first; it is held back all the same, since an earlier row of the sheet may mend that
         foreach (var ((at, why), other) in over.Zip(await looks.RefusalsOfAsync([.. over.Select(one => commands[one.At])])))
-            if (other is null) refusals[at] = Refusal.At(GradedFields.Down, "over-quota", why);
+            refusals[at] = other ?? Refusal.At(GradedFields.Down, "over-quota", why);
         return refusals;
     }
 

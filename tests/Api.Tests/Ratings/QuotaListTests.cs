@@ -107,6 +107,28 @@ public abstract class QuotaListTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Members_who_follow_their_collective_on_one_sheet_are_held_to_the_quota()
+    {
+        var cell = TheRatingOf2026.CellOf13;
+        rating = await TheRatingOf2026.LaunchedAsync(host = await TheRatingOf2026.StartAsync(seed => TheRatingOf2026.WithCommittees(seed, cell), await DatabaseAsync()));
+        var members = TheRatingOf2026.MembersOf(cell)[3..8];
+        await rating.MoveToAsync("2026-11-22T19:00");
+        await rating.Forms.BringAsync(rating.Of(cell), "collective-vote");
+        await rating.Forms.DoAsync(rating.Of(cell), "collective-vote");
+        foreach (var member in TheRatingOf2026.MembersOf(cell)) await rating.ReportAsync(member.Id);
+        await rating.Forms.BringAsync(rating.Of(cell), "appraisal");
+        await rating.MoveToAsync("2026-12-10T08:00");
+        await rating.Forms.DoAsync(rating.Of(cell), "appraisal", new { collectivePoints = new { general = 30, results = 50 }, collectiveProposed = "good", reason = "Lý do mẫu" });
+        foreach (var member in members) await rating.Forms.DoAsync(rating.Of(member.Id), "appraisal");
+
+        // five are equal for one place; nothing but their collective's row has kept them waiting
+        await (await MeetAsync(OfMembers)).SendAsync();
+        (await host.StateAsync(rating.Of(cell))).WorkItems.Values.Single(item => item.Step == "collective-decision").Pending.ShouldNotBeNull();
+        foreach (var member in members) (await host.StateAsync(rating.Of(member.Id))).WorkItems.Values.Single().Pending.ShouldBeNull();
+        (await (await MeetAsync(OfMembers)).SendAsync([.. members.Select(member => rating.Of(member.Id))])).Select(refusal => refusal.Code).ShouldBe(Enumerable.Repeat("over-quota", 5));
+    }
+
+    [Fact]
     public Task Of_ten_who_ask_for_a_place_at_the_same_moment_two_get_one() => AllAtOnceAsync();
 
     /// <param name="other">a second host, which takes every other row</param>
