@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Api.Definitions;
 using Procedures.Api.WorkItems;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -13,14 +14,8 @@ namespace Procedures.Api.Cases;
 internal static class CaseActsViews
 {
     /// <summary>Somebody with a part in the case: an administrator, who has work in it now, or who holds a post that may start such a case there or above.</summary>
-    public static bool Steers(CaseState @case, Definition definition, ViewContext context)
-    {
-        if (@case.Subject.Person == context.Viewer.Person) return false;
-        if (context.Viewer.Administrator || HasWork(@case, context)) return true;
-        var path = context.Organisations.PathAt(@case.Organisation, context.Today);
-        return context.Viewer.Posts.Any(post => path.StartsWith(post.Path, StringComparison.Ordinal) && definition.Start.Who.Any(who => who.Role == post.Role
-            && context.Organisations.Place(who.Of ?? "cell", @case.Organisation, context.Today, null, null) == post.Organisation));
-    }
+    public static bool Steers(CaseState @case, Definition definition, ViewContext context) =>
+        @case.Subject.Person != context.Viewer.Person && (context.Viewer.Administrator || HasWork(@case, context) || Starters.Include(@case, definition, context));
 
     private static bool HasWork(CaseState @case, ViewContext context) => @case.WorkItems.Values.Any(item => item.Assignees.Any(one => one.Person == context.Viewer.Person));
 

@@ -4,7 +4,6 @@ using Procedures.Api.Drawings;
 using Procedures.Api.Storage;
 using Procedures.Api.WorkItems;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -13,10 +12,12 @@ namespace Procedures.Api.Definitions;
 /// <summary>Reads the published procedures: what they are, who may start one and with which form.</summary>
 public sealed class ProcedureQueries(DefinitionStore definitions, CaseLooks looks, Views views, DemoMode demo)
 {
+    private const int MostPlaces = 200;
+
     public IReadOnlyList<ProcedureRowView> List(Viewer viewer, Language language)
     {
         var context = views.Context(viewer, language);
-        return [.. definitions.Published.Select(each => new ProcedureRowView(each.Id, each.Version, context.Say(each.Name), StartPlaces(each, context).Count > 0, each.SubjectKind))];
+        return [.. definitions.Published.Select(each => new ProcedureRowView(each.Id, each.Version, context.Say(each.Name), Starters.PlacesOf(each, context).Any(), each.SubjectKind))];
     }
 
     /// <summary>The procedure with its start form; null when there is none. <paramref name="organisation"/>: where the case would be opened, else the first place where the viewer may.</summary>
@@ -24,11 +25,11 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseLooks look
     {
         if (definitions.Latest(id) is not { } definition) return null;
         var context = views.Context(viewer, language);
-        var places = StartPlaces(definition, context);
-        var at = organisation is { } asked && places.Contains(new OrganisationId(asked)) ? new OrganisationId(asked) : places.Count > 0 ? places[0] : (OrganisationId?)null;
+        var places = Starters.PlacesOf(definition, context).Take(MostPlaces).ToList();
+        var at = organisation is { } asked && Starters.PlacesOf(definition, context).Contains(new OrganisationId(asked)) ? new OrganisationId(asked) : places.Count > 0 ? places[0] : (OrganisationId?)null;
         var fields = at is { } place ? await FormAsync(definition, place, viewer, context) : FieldViews.Of(Intake(definition)?.Fields ?? [], FormSources.None, context);
         var roles = definition.Start.Who.Select(who => who.Role).OfType<string>().Distinct().ToArray();
-        var start = new StartView(roles, definition.SubjectKind, places.Count > 0, [.. places.Take(200).Select(context.Organisation)], new FormView(fields));
+        var start = new StartView(roles, definition.SubjectKind, places.Count > 0, [.. places.Select(context.Organisation)], new FormView(fields));
         var told = definition.ForOutsiders();
         return new ProcedureView(definition.Id, definition.Version, context.Say(definition.Name), definition.Prefix, start,
             [.. told.Nodes.Values.OfType<HumanStep>().Select(step => new ProcedureStepView(step.Id, step.Kind, context.Say(step.Label), Words.Basis(step.Basis, context.Today, context)))],
@@ -67,25 +68,4 @@ public sealed class ProcedureQueries(DefinitionStore definitions, CaseLooks look
         }
         return null;
     }
-
-    /// <summary>The cells (for a case about an organisation: the organisations) at which one of the viewer's posts may open a case, the nearest first.</summary>
-    private static List<OrganisationId> StartPlaces(Definition definition, ViewContext context)
-    {
-        var directory = context.Organisations;
-        bool Opens(OrganisationId id) => definition.SubjectKind == Subject.OrganisationKind || OrganisationTypes.IsCell(directory.TypeAt(id, context.Today));
-        OrganisationId? PlaceOf(string of, OrganisationId id) =>
-            of == Places.Decider ? context.Competence.Find(definition.Matter, id, context.Today, directory)?.Decider : directory.Place(of, id, context.Today);
-        var places = new List<OrganisationId>();
-        foreach (var post in context.Viewer.Posts.OrderByDescending(post => post.Path.Length))
-            foreach (var who in definition.Start.Who.Where(who => who.Role is not null))
-                places.AddRange(who.Of is null or "cell"
-                    ? Stands(post, who.Role!, post.Organisation, context) && Opens(post.Organisation) ? [post.Organisation] : []
-                    : post.Role == who.Role || who.Of == Places.Decider && Stands(post, who.Role!, post.Organisation, context) ? directory.WithinAt(post.Organisation, context.Today).Where(id => Opens(id) && PlaceOf(who.Of, id) == post.Organisation)
-                    : []);
-        return [.. places.Distinct()];
-    }
-
-    /// <summary>Holds the post, or stands in for it today.</summary>
-    private static bool Stands(ViewerPost post, string role, OrganisationId at, ViewContext context) =>
-        post.Role == role || (context.Organisations.Roles.ChainOf(role).Contains(post.Role) && context.Organisations.Holders(role, at, context.Today).Any(holder => holder.Person == context.Viewer.Person));
 }

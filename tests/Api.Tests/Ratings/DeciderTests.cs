@@ -1,0 +1,41 @@
+using System.Text.Json;
+using Procedures.Api.Access;
+using Procedures.Api.Cases;
+using Procedures.Api.Definitions;
+using Procedures.Api.Seeds;
+using Procedures.Api.Storage;
+using Procedures.Api.Tests.Campaigns;
+using Procedures.Api.Tests.Timers;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Tests.Ratings;
+
+/// <summary>Who manages a leader's post decides on him: the commune, or the province where the register says so.</summary>
+public sealed class DeciderTests
+{
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task The_officer_of_who_decides_starts_the_case_and_steers_it_while_others_work_on_it(bool managedAbove)
+    {
+        var (cell, since) = (DemoProvince.MainCell, new DateOnly(2025, 7, 1));
+        var leader = TheRatingOf2026.MembersOf(cell)[10];
+        await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed => seed with
+        {
+            Positions = [.. seed.Positions, new Position(900_000, leader.Id, leader.Name, cell, Roles.OrganisationHead, since)],
+            MemberRecords = managedAbove ? [(leader, new(0, RecordKinds.PostManagement, since, null, JsonSerializer.SerializeToElement(new { by = "Tỉnh ủy" })))] : [],
+        });
+        var (commune, province) = (TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune), TimersHost.As(Roles.ProvincialOrganisationOfficer, DemoProvince.Province));
+        var (officer, other) = managedAbove ? (province, commune) : (commune, province);
+        Starters.PlacesOf(host.Get<DefinitionStore>().Latest("leader-rating")!, host.Get<Views>().Context(As(officer), Language.Vietnamese)).ShouldContain(cell);
+
+        var (forms, open) = (new ByExample(host), new OpenCase(CaseIds.New(), cell, new Subject(Subject.Member, leader.Id, null, ""), CaseJson.Empty) { By = officer });
+        (await host.Runner.OpenAsync("leader-rating", open)).ShouldBeOfType<RunResult.Done>();
+        await forms.DoAsync(open.Id, "open", new { firstQuarter = "4", posts = new[] { new { post = "Hiệu trưởng", collective = "Ban giám hiệu", highest = true, outside = true } } });
+        await forms.BringAsync(open.Id, "decision");
+        (await host.StateAsync(open.Id)).WorkItems.Values.SelectMany(item => item.Assignees).ShouldNotContain(one => one.Person == officer.Person);
+        ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(other)).May.Suspend).ShouldBe((true, false));
+
+        Viewer As(Actor one) => Viewer.Of("", one.Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        async Task<CaseView> CaseAsync(Actor one) => (await host.Get<CaseQueries>().CaseAsync(As(one), open.Id, Language.Vietnamese)).ShouldNotBeNull();
+    }
+}
