@@ -49,6 +49,6 @@ internal static class Accounts
 {
     public const string CellSecretary = "bithu.thon1";
     public const string CellDeputy = "phobithu.thon1", CellDeputyId = "2";
-    public const int MainCommittee = 3, MainCell = 4;
+    public const int Province = 1, MainCommittee = 3, MainCell = 4;
     public const string Administrator = "quantri";
 }

@@ -8,6 +8,8 @@ namespace Procedures.Journeys.Portal;
 internal sealed class Official(IPage page, string url)
 {
     public IPage Page => page;
+    /// <summary>Somebody who sees the cases that are carried on.</summary>
+    public string Watcher { get; set; } = Accounts.CellSecretary;
     private string? _user;
 
     /// <summary>Sessions of who has signed in at an address: a case goes from hand to hand without the form each time.</summary>
@@ -101,7 +103,7 @@ internal sealed class Official(IPage page, string url)
     /// <summary>Carries a case on, each step by whoever has it, until it waits at a step or waits for nobody.</summary>
     public async Task CarryAsync(string id, string? until = null)
     {
-        using var onlooker = new Onlooker(url);
+        using var onlooker = new Onlooker(url, Watcher);
         for (var steps = 0; steps < 60; steps++)
         {
             if (await onlooker.NextAsync(id) is not { } next || next.Step == until) return;
@@ -114,7 +116,7 @@ internal sealed class Official(IPage page, string url)
     /// <summary>Has the steps before one done over the API: for a journey that begins there.</summary>
     public async Task BringAsync(string id, string until)
     {
-        using var onlooker = new Onlooker(url);
+        using var onlooker = new Onlooker(url, Watcher);
         for (var steps = 0; steps < 60; steps++)
         {
             var next = (await onlooker.NextAsync(id)).ShouldNotBeNull($"case {id} does not come to {until}");
@@ -126,7 +128,7 @@ internal sealed class Official(IPage page, string url)
 
     public async Task<string> ItemAsync(string id)
     {
-        using var onlooker = new Onlooker(url);
+        using var onlooker = new Onlooker(url, Watcher);
         var next = (await onlooker.NextAsync(id)).ShouldNotBeNull();
         await BecomeAsync(next.User);
         return next.Item;

@@ -7,14 +7,15 @@ using System.Text.Json.Nodes;
 namespace Procedures.Journeys.Portal;
 
 /// <summary>Looks over the officials' shoulders through the API: whose turn it is. For a journey that is about a later step it does the ones before.</summary>
-internal sealed class Onlooker(string url) : IDisposable
+/// <param name="watcher">with whose eyes cases are read</param>
+internal sealed class Onlooker(string url, string watcher = Accounts.CellSecretary) : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private readonly HttpClient _http = new() { BaseAddress = new Uri(url) };
     private readonly Dictionary<string, string> _tokens = [];
 
-    public Task<JsonElement> CaseAsync(string id) => AskAsync(Accounts.CellSecretary, HttpMethod.Get, $"/api/cases/{id}");
+    public Task<JsonElement> CaseAsync(string id) => AskAsync(watcher, HttpMethod.Get, $"/api/cases/{id}");
 
     /// <summary>Opens a case of the main cell about an applicant.</summary>
     public Task StartAsync(string procedure, string applicant) => AskAsync(Accounts.CellSecretary, HttpMethod.Post, "/api/cases",

@@ -1,0 +1,208 @@
+using System.Diagnostics;
+using Microsoft.Playwright;
+using Procedures.Tests;
+
+namespace Procedures.Journeys.Portal;
+
+/// <summary>The shipped rating in the demo's main cell, 20 official members and 2 on probation: from the points to a complaint that changes a grade.</summary>
+[Trait("needs", "browser")]
+public sealed class RatingYearJourney(Browser browser)
+{
+    private const int Members = 22, Complainant = 10;
+    private const string ProvincialOfficer = "chuyenvien.tinh", SecondOfTheCommune = "65", Sunday = "22/11/2026";
+
+    /// <summary>By the number in the name. Their group has three places, and the last two are equal.</summary>
+    private static readonly Dictionary<int, int> Excellent = new() { [13] = 95, [19] = 94, [17] = 92, [6] = 92 };
+
+    private Official official = null!;
+    private int taps, entries;
+
+    private IPage Page => official.Page;
+
+    [Theory]
+    [InlineData(1280)]
+    [InlineData(360)]
+    public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade(int width)
+    {
+        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" });
+        using var onlooker = new Onlooker(app.Url, ProvincialOfficer);
+        official = await Official.AtAsync(browser, app.Url, width);
+        official.Watcher = ProvincialOfficer;
+        await LaunchAsync(onlooker);
+
+        await official.SignInAsync(Accounts.CellSecretary);
+        await PapersAsync();
+        await SittingAsync();
+        TestContext.Current.TestOutputHelper!.WriteLine($"The cell at {width} px: {entries} entries, {taps} taps");
+        await DecisionAsync();
+        await ComplaintAsync(onlooker);
+
+        await official.SignInAsync(Accounts.CellSecretary);
+        await StoryAsync(17, "xếp loại Hoàn thành xuất sắc nhiệm vụ, 92 điểm.");
+        await StoryAsync(6, "xếp loại Hoàn thành tốt nhiệm vụ, 92 điểm, vì mức trên đã đủ chỉ tiêu.");
+        await StoryAsync(Complainant, "Tự nhận: Hoàn thành tốt nhiệm vụ.", "Cần 11/20 phiếu; Tốt 17", "xếp loại Hoàn thành tốt nhiệm vụ, 80 điểm.", "xếp loại lại Hoàn thành xuất sắc nhiệm vụ, 95 điểm.");
+    }
+
+    private static async Task LaunchAsync(Onlooker onlooker)
+    {
+        var id = await onlooker.BeginAsync(ProvincialOfficer, "rating-campaign", Accounts.Province, null, new { countingDay = "2026-12-01" });
+        foreach (var step in (string[])["approve", "guidance", "launch"])
+        {
+            var next = (await onlooker.NextAsync(id)).ShouldNotBeNull(step);
+            await onlooker.DoAsync(next.Item, next.User);
+        }
+        for (var begun = Stopwatch.GetTimestamp(); (await onlooker.CasesAsync("member-rating")).Length < Members; await Task.Delay(100))
+            Stopwatch.GetElapsedTime(begun).ShouldBeLessThan(TimeSpan.FromMinutes(2), "The launch does not come to the cell.");
+        await onlooker.MoveToAsync("2026-11-22");
+    }
+
+    private async Task PapersAsync()
+    {
+        await OpenAsync("cell-papers");
+        await Assertions.Expect(Page.Locator(".head")).ToContainTextAsync($"{Members} hồ sơ chờ");
+        await TapAsync(Button("Tất cả hoàn thành đúng hạn"));
+        for (var member = 1; member <= Members; member++) await TypeAsync(Box(member, "points"), Excellent.GetValueOrDefault(member, member > 20 ? 65 : 70 + (member % 16)));
+        foreach (var member in Excellent.Keys)
+        {
+            await TypeAsync(Box(member, "assigned"), 10);
+            await TypeAsync(Box(member, "above"), 4);
+            await Assertions.Expect(Box(member, "selfGrade")).ToHaveValueAsync("excellent");
+        }
+        await SendAsync($"Đã ghi {Members} hồ sơ.");
+
+        // the committee of the cell proposes what each has said of himself
+        await TapAsync(Page.GetByRole(AriaRole.Link, new() { Name = "Làm tiếp", Exact = true }));
+        await SendAsync($"Đã ghi {Members} hồ sơ.");
+    }
+
+    private async Task SittingAsync()
+    {
+        await TapAsync(Page.GetByRole(AriaRole.Link, new() { Name = "Làm tiếp: Hội nghị" }));
+        await MeetAsync(Accounts.CellDeputyId, ("present", 17), ("issued", 17), ("collected", 17));
+        for (var member = 1; member <= Members; member++)
+        {
+            var (grade, lower) = Excellent.ContainsKey(member) ? ("excellent", "good") : member > 20 ? ("completed", null) : ("good", member % 3 == 0 ? "completed" : null);
+            await TypeAsync(Box(member, $"votes.{grade}"), lower is null ? 17 : 12);
+            if (lower is not null) await TypeAsync(Box(member, $"votes.{lower}"), 5);
+        }
+        await Assertions.Expect(Row(13).Locator("[data-result]")).ToHaveTextAsync("Xuất sắc");
+        await Assertions.Expect(Page.Locator("[data-quota]")).ToContainTextAsync("4/3 chỉ tiêu xuất sắc (15 đồng chí từ Tốt trở lên)");
+        await SendAsync($"{Members} hồ sơ chờ đồng chí Dương Văn Mẫu 0002 xác nhận.");
+
+        await official.SignInAsync(Accounts.CellDeputy);
+        await OpenAsync("cell-sitting");
+        await SendAsync($"Đã ghi {Members} hồ sơ.");
+        await official.SignInAsync(Accounts.CellSecretary);
+        await OpenAsync("cell-report");
+        await SendAsync($"Đã ghi {Members} hồ sơ.");
+    }
+
+    private async Task DecisionAsync()
+    {
+        await official.SignInAsync("tochuc.xa01");
+        await OpenAsync("appraisal");
+        await official.ChooseFirstOutcomeAsync();
+        await SendAsync($"Đã ghi {Members} hồ sơ.");
+
+        await official.SignInAsync("thuongtruc.xa01");
+        await OpenAsync("decision", "queue");
+        await MeetAsync(SecondOfTheCommune, ("present", 9), ("listFor", 9));
+        // three hold leading posts and wait for their rating there
+        foreach (var leader in (int[])[5, 7, 11]) await Row(leader).Locator(".pick").UncheckAsync();
+        await TapAsync(Button("Ghi kết quả"));
+        await Assertions.Expect(Page.Locator(".errors")).ToContainTextAsync("2 đồng chí bằng nhau");
+        await CheckAsync();
+        await TypeAsync(Box(17, "tieFor"), 6);
+        await TypeAsync(Box(6, "tieFor"), 3);
+        await TapAsync(Button("Ghi kết quả"));
+        await TapAsync(Button("Đưa 1 đồng chí xuống mức dưới"));
+        await Assertions.Expect(Box(6, "down")).ToBeCheckedAsync();
+        await SendAsync("19 hồ sơ chờ đồng chí Nguyễn Thị Mẫu 0065 xác nhận.");
+
+        await official.SignInAsync("truongban.xa01");
+        await OpenAsync("decision");
+        await official.ChooseFirstOutcomeAsync();
+        await SendAsync("Đã ghi 19 hồ sơ.");
+        await official.SignInAsync("vanthu.xa01");
+        await OpenAsync("decision-paper");
+        await SendAsync("Đã ghi 19 hồ sơ.");
+    }
+
+    private async Task ComplaintAsync(Onlooker onlooker)
+    {
+        await official.SignInAsync(ProvincialOfficer);
+        await Page.GotoAsync("/cases/start/rating-complaint");
+        await Page.GetByLabel("Tìm đảng viên theo họ tên").FillAsync(NameOf(Complainant));
+        await TapAsync(Page.Locator("main").GetByRole(AriaRole.Button, new() { Name = "Tìm", Exact = true }));
+        await Page.Locator($"#member-{Complainant}").CheckAsync();
+        await CheckAsync();
+        await TapAsync(Button("Lập hồ sơ"));
+        var id = new Uri(Page.Url).Segments[2];
+        await official.CarryAsync(id, "verify");
+        await official.OpenAsync(await official.ItemAsync(id));
+        await official.PressAsync("Điền mẫu");
+        await Page.Locator("[name='f.points']").FillAsync("95");
+        await official.SendAsync();
+        await official.CarryAsync(id);
+        (await onlooker.CaseAsync(id)).GetProperty("outcome").GetString().ShouldBe("changed");
+    }
+
+    private async Task StoryAsync(int member, params string[] told)
+    {
+        await Page.GotoAsync($"/members/{member}");
+        await CheckAsync();
+        foreach (var words in told) await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(words);
+    }
+
+    /// <summary>The head of a ballot; the chair, the minutes and the counting are with whoever stands first in their lists.</summary>
+    private async Task MeetAsync(string second, params (string Field, int Count)[] counts)
+    {
+        await TypeAsync(Page.Locator("[name='f.meetingDate']"), Sunday);
+        foreach (var (at, part) in ((string[])["chair", "minutesTaker", "standIn", "tellers[0].member", "tellers[1].member"]).Index()) await ChooseAsync(part, new() { Index = (2 * at) + 1 });
+        await ChooseAsync("secondPerson", new() { Value = second });
+        foreach (var (field, count) in counts) await TypeAsync(Page.Locator($"[name='f.{field}']"), count);
+
+        Task ChooseAsync(string field, SelectOptionValue option)
+        {
+            taps += 2;
+            return Page.Locator($"[name='f.{field}']").SelectOptionAsync(option);
+        }
+    }
+
+    private async Task OpenAsync(string sheet, string? box = null)
+    {
+        await Page.GotoAsync(box is null ? "/work" : $"/work?box={box}");
+        await TapAsync(Page.Locator($"a[href^='/work/sheets/{sheet}.']"));
+    }
+
+    private async Task SendAsync(string said)
+    {
+        await CheckAsync();
+        await TapAsync(Button("Ghi kết quả"));
+        (await Page.Locator(".errors").AllInnerTextsAsync()).ShouldBeEmpty();
+        await Assertions.Expect(Page.Locator("main")).ToContainTextAsync(said);
+    }
+
+    private async Task CheckAsync()
+    {
+        await Page.ShouldBeAccessibleAsync();
+        await Page.ShouldFitItsWidthAsync();
+    }
+
+    private Task TapAsync(ILocator target)
+    {
+        taps++;
+        return Page.LeaveAsync(() => target.ClickAsync());
+    }
+
+    private Task TypeAsync(ILocator box, object typed)
+    {
+        entries++;
+        return box.FillAsync($"{typed}");
+    }
+
+    private static string NameOf(int member) => $"Mẫu {member:0000}";
+    private ILocator Button(string name) => Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+    private ILocator Row(int member) => Page.Locator("tr:not(.below)", new() { HasText = NameOf(member) });
+    private ILocator Box(int member, string field) => Row(member).Locator($"[name$='.{field}']");
+}
