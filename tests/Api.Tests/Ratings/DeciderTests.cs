@@ -2,6 +2,7 @@ using System.Text.Json;
 using Procedures.Api.Access;
 using Procedures.Api.Cases;
 using Procedures.Api.Definitions;
+using Procedures.Api.Documents;
 using Procedures.Api.Seeds;
 using Procedures.Api.Storage;
 using Procedures.Api.Tests.Campaigns;
@@ -34,6 +35,8 @@ public sealed class DeciderTests
         await forms.BringAsync(open.Id, "decision");
         (await host.StateAsync(open.Id)).WorkItems.Values.SelectMany(item => item.Assignees).ShouldNotContain(one => one.Person == officer.Person);
         ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(other)).May.Suspend).ShouldBe((true, false));
+        var then = PaperQueries.AsOf((await host.Get<CaseReads>().FindAsync(ReadScope.Clock, open.Id))!.Entries, int.MaxValue);
+        (await host.Get<CaseLooks>().CompetenceOfPaperAsync(then, host.Clock.Today)).ShouldNotBeNull().Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
 
         Viewer As(Actor one) => Viewer.Of("", one.Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
         async Task<CaseView> CaseAsync(Actor one) => (await host.Get<CaseQueries>().CaseAsync(As(one), open.Id, Language.Vietnamese)).ShouldNotBeNull();

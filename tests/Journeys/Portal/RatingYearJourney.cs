@@ -60,6 +60,7 @@ public sealed class RatingYearJourney(Browser browser)
     {
         await OpenAsync("cell-papers");
         await Assertions.Expect(Page.Locator(".head")).ToContainTextAsync($"{Members} hồ sơ chờ");
+        await Assertions.Expect(Page.Locator("thead .help").First).ToHaveTextAsync("Chỉ cần ghi khi điểm đạt mức xuất sắc.");
         await TapAsync(Button("Tất cả hoàn thành đúng hạn"));
         for (var member = 1; member <= Members; member++) await TypeAsync(Box(member, "points"), Excellent.GetValueOrDefault(member, member > 20 ? 65 : 70 + (member % 16)));
         foreach (var member in Excellent.Keys)
