@@ -41,4 +41,18 @@ public sealed class DeciderTests
         Viewer As(Actor one) => Viewer.Of("", one.Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
         async Task<CaseView> CaseAsync(Actor one) => (await host.Get<CaseQueries>().CaseAsync(As(one), open.Id, Language.Vietnamese)).ShouldNotBeNull();
     }
+
+    [Theory, InlineData("leader-rating"), InlineData("member-rating")]
+    public async Task The_head_is_offered_the_start_only_while_he_stands_in_for_his_officer(string procedure)
+    {
+        foreach (var vacant in (bool[])[false, true])
+        {
+            await using var host = await TimersHost.StartAsync("2026-12-10T08:00", register: seed => seed with
+            {
+                Positions = [.. seed.Positions.Where(post => !vacant || (post.Role, post.Organisation) != (Roles.OrganisationOfficer, DemoProvince.Commune))],
+            });
+            var head = Viewer.Of("", TimersHost.As(Roles.OrganisationHead, DemoProvince.Commune).Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+            Starters.PlacesOf(host.Get<DefinitionStore>().Latest(procedure)!, host.Get<Views>().Context(head, Language.Vietnamese)).Contains(DemoProvince.MainCell).ShouldBe(vacant);
+        }
+    }
 }
