@@ -16,7 +16,6 @@ namespace Procedures.Api.Access;
 internal static class AccessRegistration
 {
     private const string ByAddress = "by-address";
-    private const string KeySetting = "access-token-key";
     private const string TokenKeyName = "Access:TokenKey";
     private const string SessionCookie = "session";
 
@@ -97,7 +96,7 @@ internal static class AccessRegistration
         if (provider.GetRequiredService<IConfiguration>()[TokenKeyName] is { Length: > 0 } configured) return new AccessTokenKey(Encoding.UTF8.GetBytes(configured));
         var settings = provider.GetRequiredService<Settings>();
         // asked for once, when the first token is issued or checked; there is no caller to await
-        var key = Task.Run(() => settings.GetOrAddAsync(KeySetting, () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets)))).GetAwaiter().GetResult();
+        var key = Task.Run(() => settings.GetOrAddAsync(SignInKeys.TokenKeySetting, () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets)))).GetAwaiter().GetResult();
         return new AccessTokenKey(Convert.FromBase64String(key));
     }
 }

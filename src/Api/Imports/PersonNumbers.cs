@@ -13,7 +13,7 @@ namespace Procedures.Api.Imports;
 /// </summary>
 public sealed class PersonNumbers
 {
-    private const string Setting = "number-key";
+    internal const string Setting = "number-key";
 
     private readonly Settings settings;
     private readonly string? configured;

@@ -10,6 +10,7 @@ namespace Procedures.Api.Operation;
 internal sealed record CommandLine(string? Command, string? File, string[] Settings) : IDisposable
 {
     public const string Help = "--help", Verify = "verify", Backup = "backup", TestCopy = "test-copy", Restore = "restore", CreateAdministrator = "create-administrator", ResetAdministrator = "reset-administrator";
+    public const string ReplaceKeys = "replace-keys";
     private const string Demo = "demo", DatabaseFile = "procedures.db";
 
     public const string Usage =
@@ -17,9 +18,10 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures                              the host, by its settings
         procedures demo [--port 5080] [--data ./data | --postgres CONNECTION] [--empty] [--full] [--clock 2026-01-05T08:00 | now]
         procedures backup FILE                  while the host works
-        procedures test-copy FILE               the same without restricted cases, to try the program out with
+        procedures test-copy FILE               the same without restricted cases, keys and passwords, to try the program out with
         procedures restore FILE                 into a database that is not there yet; verifies it
         procedures verify [FILE]                replays every case, of the database or of a backup, and compares
+        procedures replace-keys                 new keys for tokens and cookies; everybody signs in again
         procedures create-administrator --user-name NAME --name "FULL NAME"
         procedures reset-administrator --user-name NAME
         """;
@@ -49,7 +51,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
             Demo when file is null => new(null, null, [.. OfDemo(args[1..])]) { IsDemo = true },
             Backup or TestCopy or Restore when file is not null => new(args[0], Path.GetFullPath(file), [.. Spelled(args[2..], demo: false)]),
             Verify when file is not null => OfBackup(Path.GetFullPath(file), args[2..]),
-            Verify or CreateAdministrator or ResetAdministrator when file is null => new(args[0], null, [.. Spelled(args[1..], demo: false)]),
+            Verify or ReplaceKeys or CreateAdministrator or ResetAdministrator when file is null => new(args[0], null, [.. Spelled(args[1..], demo: false)]),
             _ => throw new ConfigurationFaultException(Usage),
         };
     }

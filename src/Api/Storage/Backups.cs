@@ -20,7 +20,7 @@ internal sealed class Backups(IStore store, BackupKey key)
     private static readonly Statement AnyRestricted = new($"select 1 from cases where {ByClass.NeedToKnow} limit 1");
 
     /// <summary>Writes the file whole or not at all; never over another one.</summary>
-    /// <param name="forTests">a copy for whoever tries the program out: without need-to-know cases</param>
+    /// <param name="forTests">a copy for whoever tries the program out: without need-to-know cases, keys and passwords</param>
     /// <returns>what whoever keeps the file has to know of its key</returns>
     public async Task<Text> WriteAsync(string file, bool forTests = false, CancellationToken cancel = default)
     {
@@ -42,7 +42,7 @@ internal sealed class Backups(IStore store, BackupKey key)
             }
             if (store is SqliteStore sqlite) await sqlite.SaveAsync(clear, cancel);
             else await SaveAsync(clear, cancel);
-            if (forTests) await TestCopy.LeaveOutRestrictedAsync(clear, cancel);
+            if (forTests) await TestCopy.MakeAsync(clear, cancel);
             if (key.Value is { } secret)
             {
                 await using var from = File.OpenRead(clear);

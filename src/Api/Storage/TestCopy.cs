@@ -5,7 +5,7 @@ namespace Procedures.Api.Storage;
 
 /// <summary>
 /// Makes of a backup a copy with which people may try the program out: need-to-know cases are not in it, nor what they left in the register, their files, mails and
-/// numbers. The file is written anew, so that no page of it remembers them.
+/// numbers. Nothing in it opens the real installation. The file is written anew, so that no page of it remembers them.
 /// </summary>
 internal static class TestCopy
 {
@@ -17,14 +17,24 @@ internal static class TestCopy
     // what somebody has sent and no step has taken yet may belong to one of them
     private static readonly string Files = $"(select id from files where case_id in {These} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null)))";
 
-    public static async Task LeaveOutRestrictedAsync(string file, CancellationToken cancel)
+    private static readonly string[] Credentials =
+    [
+        "update accounts set password_hash = null, one_time = false, one_time_until = null, issuer = null, sub = null",
+        // with this key and these hashes, anybody finds personal numbers by trying them all
+        $"delete from settings where name = '{Imports.PersonNumbers.Setting}'",
+        "update records set personal_key = null, card_key = null",
+        "update import_rows set personal_key = null, card_key = null",
+    ];
+
+    public static async Task MakeAsync(string file, CancellationToken cancel)
     {
         var whole = $"{file}.{Path.GetRandomFileName()}";
         File.Move(file, whole);
         try
         {
             await using var copy = new SqliteStore(whole);
-            await copy.WriteAsync([.. Leaving(copy).Select(sql => new Statement(sql).With())], cancel);
+            await copy.WriteAsync([.. Leaving(copy).Concat(Credentials).Select(sql => new Statement(sql).With())], cancel);
+            await SignInKeys.ReplaceAsync(copy, cancel);
             await using (File.Open(file, Backups.Private(FileMode.Create)))
             {
             }
