@@ -11,6 +11,7 @@ public static class DefinitionChecks
         new Unreadable(), new ScriptExpression(), new UnknownKind(), new DuplicateIds(), new IdsInForm(), new UnknownTarget(), new UnconnectedOutcome(), new UnreachableStep(), new NoWayToAnEnd(),
         new LoopWithoutPeople(), new LoopWithoutExit(), new JoinOfDyingBranch(), new BranchEndsAndReturns(), new Soundness(), new StepWithoutWho(), new UnknownRoleOrPlace(), new PostNobodyHolds(),
         new BodyNotCompetent(), new PaperNotAllowed(), new UnknownRule(), new AssumedRule(), new DeadlineMissing(), new DeadlineShorterThanReminder(), new SpanTooShort(), new TypedStatutoryDeadline(), new ClosesBeforeOpening(), new UnknownPath(),
+        new EndlessTerm(),
         new UnknownPaper(), new UnknownTemplate(), new UnfitGrades(), new UnknownSheetField(), new OtherSheetHeader(), new AgendaWithoutWork(), new FieldNeverFilled(), new UsedBeforeFilled(), new EmptyOnSomeWay(), new ComparedWithWords(), new EmptyMail(), new SecretInMail(), new SameName(), new WithoutCircle(), new LeavesCircle(), new OpenedProcedure(), new NotAPerson(), new MissingEnglish(),
     ];
 
@@ -19,6 +20,9 @@ public static class DefinitionChecks
     {
         var drawing = new Drawing(document, facts);
         var paths = new JsonPaths(document);
-        return [.. All.SelectMany(check => check.Find(drawing)).Select(problem => problem with { Path = paths.Find(problem.Node, problem.Path) }).Distinct().OrderBy(problem => problem.Severity)];
+        // Other checks follow a term to what it stands on. They wait until every term has an end.
+        DefinitionProblem[] endless = [.. new EndlessTerm().Find(drawing)];
+        var problems = endless.Length > 0 ? endless : All.SelectMany(check => check.Find(drawing));
+        return [.. problems.Select(problem => problem with { Path = paths.Find(problem.Node, problem.Path) }).Distinct().OrderBy(problem => problem.Severity)];
     }
 }

@@ -32,6 +32,13 @@ public sealed record Definition
     /// <summary>Path to the field whose words name a case in lists, mails and papers; null: the subject's name does.</summary>
     public string? Title { get; init; }
     public required FrozenDictionary<string, Term> Terms { get; init; }
+
+    /// <summary>The keys of <see cref="Terms"/> that a term names itself, as often as it names them.</summary>
+    internal IEnumerable<string> TermsNamedBy(Term term) => term.References
+        .Where(reference => !reference.IsRule && reference.Name.StartsWith("terms.", StringComparison.Ordinal))
+        .Select(reference => reference.Name["terms.".Length..])
+        .Where(Terms.ContainsKey);
+
     /// <summary>Rule values that are those of a day of the case, whatever day something happens.</summary>
     public ImmutableArray<RulesOn> RulesOn { get; init; } = [];
     public required ImmutableArray<DossierLine> Dossier { get; init; }

@@ -48,6 +48,7 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
 
     public Text? NameOf(string path)
     {
+        using var lookup = run.Lookups.Begin(path);
         if (SystemPaths.Find(path, run.Facts.Organisations.Roles) is { } system) return DayNames.Within(system.Label);
         if (path.Split('.', 2) is not [var head, var rest]) return null;
         if (head == "terms") return run.Definition.Terms.TryGetValue(rest, out var term) ? DayNames.Of(term, this, []) : null;
@@ -59,6 +60,7 @@ internal sealed class CaseValues(Run run, string? step, JsonElement? data, DateO
 
     public Value At(string path)
     {
+        using var lookup = run.Lookups.Begin(path);
         if (!rows.IsEmpty && Value.At(rows.Peek().Json, path.StartsWith("row.", StringComparison.Ordinal) ? path[4..] : path) is { IsEmpty: false } inRow) return inRow;
         var dot = path.IndexOf('.', StringComparison.Ordinal);
         if (dot < 0)

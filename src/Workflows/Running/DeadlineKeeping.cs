@@ -123,6 +123,19 @@ internal sealed partial class Run
         return Accept(Nothing);
     }
 
+    /// <summary>Ends a deadline that needs a value which cannot be computed, and parks its token for an administrator.</summary>
+    internal Decision GiveUp(TimePassed passed, EndlessValue fault)
+    {
+        var deadline = State.Deadlines[passed.Deadline];
+        var item = deadline.WorkItem is { } id ? State.WorkItems.GetValueOrDefault(id) : null;
+        var own = deadline.Token ?? item?.Token;
+        // a span belongs to the whole case: any token shows its trouble
+        var token = State.Tokens.Values.FirstOrDefault(token => own is null || token.Id == own);
+        Emit(new DeadlineEnded(deadline.Id, deadline.Of, null, 0, null));
+        if (token is not null && !State.IsClosed) Park(token, fault.Sentence.Vi);
+        return Accept(Nothing);
+    }
+
     /// <summary>A span that nothing ends but its own day goes on after the case is closed (the time to complain).</summary>
     private bool Outlives(Deadline deadline) => deadline.IsSpan && definition.Spans.FirstOrDefault(span => span.Id == deadline.Of) is { Until.IsEmpty: true };
 

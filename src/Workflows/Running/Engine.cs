@@ -15,9 +15,18 @@ public static class Engine
     /// </summary>
     public static Decision Decide(CaseState? @case, Definition definition, Facts facts, Command command, Instant now)
     {
+        Run NewRun() => new(@case, definition, facts, command.By, now);
         try
         {
-            return Answer(@case, new Run(@case, definition, facts, command.By, now), command);
+            try
+            {
+                return Answer(@case, NewRun(), command);
+            }
+            catch (EndlessValue fault) when (command is TimePassed passed)
+            {
+                // Nobody reads a refusal that the clock gets, and the deadline would come again and again.
+                return NewRun().GiveUp(passed, fault);
+            }
         }
         catch (FactMissing missing)
         {

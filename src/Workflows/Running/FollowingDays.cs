@@ -17,6 +17,16 @@ internal sealed partial class Run
     private Term? DrawnDay(Deadline deadline) => deadline.IsSpan ? definition.Spans.FirstOrDefault(span => span.Id == deadline.Of)?.Due
         : definition.Nodes.GetValueOrDefault(deadline.Of) switch { HumanStep step => step.Deadline?.Due, WaitStep wait => wait.Until, _ => null };
 
-    private bool LooksAt(Term term, string head) => term.References.Any(reference => !reference.IsRule && (reference.Name.StartsWith($"{head}.", StringComparison.Ordinal)
-        || reference.Name.StartsWith("terms.", StringComparison.Ordinal) && definition.Terms.TryGetValue(reference.Name[6..], out var named) && LooksAt(named, head)));
+    /// <summary>Whether the term, or a term that it stands on, reads a path with this head.</summary>
+    private bool LooksAt(Term term, string head)
+    {
+        var seen = new HashSet<string>();
+        var open = new Stack<Term>([term]);
+        while (open.TryPop(out var next))
+        {
+            if (next.References.Any(reference => !reference.IsRule && reference.Name.StartsWith($"{head}.", StringComparison.Ordinal))) return true;
+            foreach (var name in definition.TermsNamedBy(next).Where(seen.Add)) open.Push(definition.Terms[name]);
+        }
+        return false;
+    }
 }

@@ -19,6 +19,7 @@ internal sealed partial class Run(CaseState? @case, Definition definition, Facts
     internal Actor By => by;
     internal Instant Now => now;
     internal DateOnly Today => now.Day;
+    internal LookupBudget Lookups { get; } = new();
 
     private int NextId() => ++lastId;
 

@@ -1,5 +1,8 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage;
+using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storage;
 
@@ -22,7 +25,33 @@ public sealed class DefinitionTests(AHost host) : IClassFixture<AHost>
         refused.Problems.ShouldContain(problem => problem.Sentence.Vi.Contains(named, StringComparison.Ordinal) && problem.Sentence.En.Length > 0, refused.Message);
         definitions.Latest("broken").ShouldBeNull();
         var client = await host.AsAsync(host.Secretary);
-        await client.PostAsync("/api/cases", System.Net.Http.Json.JsonContent.Create(new { procedure = "broken", organisation = host.Cell, subject = new { kind = "applicant", name = "Người xin vào Đảng 014", birthDate = "1998-05-17" }, data = new { } }))
+        await client.PostAsync("/api/cases", JsonContent.Create(new { procedure = "broken", organisation = host.Cell, subject = new { kind = "applicant", name = "Người xin vào Đảng 014", birthDate = "1998-05-17" }, data = new { } }))
             .ProblemAsync(422, "unknown-procedure");
+    }
+
+    [Fact]
+    public async Task Terms_that_name_each_other_are_not_published_and_a_stored_version_troubles_only_its_case()
+    {
+        var drawing = Editing.SmallDrawing("cycle");
+        drawing["id"] = "cycle-1";
+        drawing["version"] = 1;
+        drawing["customProperties"]!["procedure"]!["terms"] = JsonNode.Parse("""{ "a": { "sum": ["terms.b"] }, "b": { "sum": ["terms.a"] } }""");
+        drawing.Step("decide")["deadline"]!["from"] = "terms.a";
+        var services = host.Factory.Services;
+        var definitions = services.GetRequiredService<DefinitionStore>();
+        (await Should.ThrowAsync<DefinitionRefusedException>(() => definitions.ImportAsync(drawing.ToJsonString(), publish: true))).Message.ShouldContain("“a” → “b” → “a”");
+
+        // as an earlier program has published it
+        await definitions.ImportAsync(drawing.ToJsonString(), publish: false);
+        var publish = new Statement("update definitions set published = true, published_at = created_at where procedure = 'cycle'");
+        await services.GetRequiredService<IStore>().WriteAsync([publish.With(), DefinitionStore.MoveVersion.With()]);
+
+        var secretary = await host.AsAsync(host.Secretary);
+        var subject = new { kind = "applicant", name = "Người xin vào Đảng 015", birthDate = "1998-05-17" };
+        var opened = await secretary.PostAsJsonAsync("/api/cases", new { procedure = "cycle", organisation = host.Cell, subject, data = new { } }).JsonAsync();
+        await secretary.PostAsJsonAsync($"/api/work-items/{opened.Items("openWorkItems")[0].Text("id")}/complete", new { outcome = "done", data = new { reason = "Việc nhà" } }).JsonAsync();
+        var @case = await (await host.AdministratorAsync()).GetAsync($"/api/cases/{opened.Text("id")}").JsonAsync();
+        @case.Items("faults").ShouldHaveSingleItem().GetRawText().ShouldContain("terms.a");
+        (await (await PortalSession.SignInAsync(host, host.Secretary)).GetAsync($"/cases/{opened.Text("id")}")).ShouldContain("Người xin vào Đảng 015");
     }
 }

@@ -1,0 +1,77 @@
+using Procedures.Definitions;
+
+namespace Procedures.Checks;
+
+/// <summary>A named term that no case could compute: it names itself through other terms, or it stands on too many of them.</summary>
+internal sealed class EndlessTerm : DefinitionCheck
+{
+    /// <summary>The longest chain of terms that name each other. It stays below <see cref="Running.LookupBudget.MostDepth"/>.</summary>
+    private const int MostDepth = 50;
+
+    /// <summary>How many terms one value may need. A term that is named twice counts twice.</summary>
+    private const int MostTerms = 10_000;
+
+    public override string Id => "endless-term";
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    {
+        var definition = drawing.Definition;
+        var named = definition.Terms.ToDictionary(pair => pair.Key, pair => definition.TermsNamedBy(pair.Value).ToArray());
+        var costs = Costs(named);
+        foreach (var cycle in Cycles(named, costs))
+        {
+            var chain = string.Join(" → ", cycle.Append(cycle[0]).Select(name => $"“{name}”"));
+            yield return Error(null, $"terms.{cycle[0]}",
+                $"Cách tính “{cycle[0]}” dựa vào chính nó: {chain}. Đề nghị bỏ một chỗ dẫn chiếu.",
+                $"The term “{cycle[0]}” is computed from itself: {chain}. Remove one of these references.");
+        }
+        var tooLarge = costs.Keys.Where(name => costs[name].IsTooHigh && !named[name].Any(part => costs[part].IsTooHigh));
+        foreach (var name in tooLarge.Order(StringComparer.Ordinal))
+        {
+            yield return Error(null, $"terms.{name}",
+                $"Cách tính “{name}” dựa vào quá nhiều cách tính khác (tối đa {MostDepth} tầng, {MostTerms} lượt).",
+                $"The term “{name}” stands on too many others ({MostDepth} levels and {MostTerms} uses at most).");
+        }
+    }
+
+    private readonly record struct Cost(int Depth, long Terms)
+    {
+        public bool IsTooHigh => Depth > MostDepth || Terms > MostTerms;
+    }
+
+    /// <summary>The cost of every term that does not lead into a cycle. A chain may be thousands long, so nothing here recurses.</summary>
+    private static Dictionary<string, Cost> Costs(Dictionary<string, string[]> named)
+    {
+        var users = named.SelectMany(pair => pair.Value.Select(part => (Part: part, User: pair.Key))).ToLookup(use => use.Part, use => use.User);
+        var unknownParts = named.ToDictionary(pair => pair.Key, pair => pair.Value.Length);
+        var ready = new Queue<string>(named.Keys.Where(name => unknownParts[name] == 0));
+        var costs = new Dictionary<string, Cost>();
+        while (ready.TryDequeue(out var name))
+        {
+            var depth = named[name].Select(part => costs[part].Depth).DefaultIfEmpty().Max();
+            var terms = named[name].Sum(part => costs[part].Terms);
+            costs[name] = new Cost(depth + 1, Math.Min(terms, MostTerms) + 1);
+            foreach (var user in users[name])
+                if (--unknownParts[user] == 0) ready.Enqueue(user);
+        }
+        return costs;
+    }
+
+    /// <summary>Every term without a cost names another one without a cost. A walk along those ends in a cycle.</summary>
+    private static IEnumerable<List<string>> Cycles(Dictionary<string, string[]> named, Dictionary<string, Cost> costs)
+    {
+        var seen = new HashSet<string>();
+        foreach (var first in named.Keys.Except(costs.Keys).Order(StringComparer.Ordinal))
+        {
+            var walk = new List<string>();
+            var name = first;
+            while (seen.Add(name))
+            {
+                walk.Add(name);
+                name = named[name].First(part => !costs.ContainsKey(part));
+            }
+            var start = walk.IndexOf(name);
+            if (start >= 0) yield return walk[start..];
+        }
+    }
+}

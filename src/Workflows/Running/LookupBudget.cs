@@ -1,0 +1,46 @@
+using System.Runtime.CompilerServices;
+using Procedures.Rules;
+
+namespace Procedures.Running;
+
+/// <summary>
+/// Limits the depth and the work of one value of a case. A stored definition may have terms that name each other.
+/// Without a limit they overflow the stack, which ends the whole process.
+/// </summary>
+internal sealed class LookupBudget
+{
+    /// <summary>How many lookups may be open inside each other.</summary>
+    public const int MostDepth = 64;
+
+    /// <summary>How many lookups one value may need: some thirty for each member of a large province.</summary>
+    private const int MostLookups = 5_000_000;
+
+    private string outermost = "";
+    private int depth;
+    private int lookups;
+
+    /// <summary>Begins the lookup of a path. The caller disposes of the result when he has the value.</summary>
+    /// <exception cref="EndlessValue">The value needs too many others.</exception>
+    public Lookup Begin(string path)
+    {
+        if (depth == 0)
+        {
+            outermost = path;
+            lookups = 0;
+        }
+        lookups++;
+        if (depth >= MostDepth || lookups > MostLookups || !RuntimeHelpers.TryEnsureSufficientExecutionStack()) throw new EndlessValue(outermost);
+        depth++;
+        return new Lookup(this);
+    }
+
+    public readonly struct Lookup(LookupBudget budget) : IDisposable
+    {
+        public void Dispose() => budget.depth--;
+    }
+}
+
+/// <summary>A value that is computed from itself, or from too many others.</summary>
+internal sealed class EndlessValue(string path) : RuleFaultException(new(
+    $"Không tính được giá trị “{path}”: cách tính dựa vào chính nó hoặc quá dài. Đề nghị báo quản trị sửa quy trình.",
+    $"The value “{path}” cannot be computed: it stands on itself or on too many others. Ask an administrator to correct the procedure."));
