@@ -27,15 +27,15 @@ internal static class CampaignEndpoints
     }
 
     /// <param name="Milestone">its id</param>
-    public sealed record MoveRequest(string? Milestone, DateOnly? To, string? Reason);
+    public sealed record MilestoneMoveRequest(string? Milestone, DateOnly? To, string? Reason);
 
     /// <param name="Units">organisations, each of which gets one mail</param>
     public sealed record RemindRequest(int[]? Units, string? Note);
     public sealed record RemindAnswer(int Sent);
 
-    private static async Task<Results<Ok<Page<ReminderView>>, ProblemHttpResult>> Reminders(string id, string? step, int[]? unit, Asking asking, CampaignReminders reminders, HttpContext http) =>
+    private static async Task<Results<Ok<Page<CampaignReminderView>>, ProblemHttpResult>> Reminders(string id, string? step, int[]? unit, Asking asking, CampaignReminders reminders, HttpContext http) =>
         Guid.TryParse(id, out var found) && await reminders.PreviewAsync(asking.Viewer, new CaseId(found), step, unit ?? [], asking.Language, http.RequestAborted) is { } letters
-            ? TypedResults.Ok(new Page<ReminderView>(letters, null)) : Problems.Of(Problems.NotFound, http);
+            ? TypedResults.Ok(new Page<CampaignReminderView>(letters, null)) : Problems.Of(Problems.NotFound, http);
 
     private static async Task<Results<Ok<RemindAnswer>, ProblemHttpResult>> Remind(string id, string? step, RemindRequest request, Asking asking, CampaignReminders reminders, HttpContext http)
     {
@@ -65,7 +65,7 @@ internal static class CampaignEndpoints
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Excel(string id, string? purpose, Asking asking, TakenLists lists, HttpContext http) =>
         ListEndpoints.AnswerAsync(BoardList.Campaign, new([KeyValuePair.Create(BoardList.Campaign, (string?)id), .. http.Request.Query.Select(one => KeyValuePair.Create(one.Key, (string?)one.Value.ToString()))]), purpose, asking, lists, http);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Move(string id, string? step, MoveRequest request, Asking asking, CampaignActs acts, HttpContext http) =>
+    private static async Task<Results<NoContent, ProblemHttpResult>> Move(string id, string? step, MilestoneMoveRequest request, Asking asking, CampaignActs acts, HttpContext http) =>
         !Guid.TryParse(id, out var found) ? Problems.Of(Problems.NotFound, http)
             : await acts.MoveAsync(asking.Viewer, new CaseId(found), step, request.Milestone, request.To, request.Reason, http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
 

@@ -82,7 +82,7 @@ public sealed class CampaignQueries
     }
 
     /// <summary>The same units with how far the campaign's other procedures are in each.</summary>
-    private async Task<IReadOnlyList<UnitView>> BesideAsync(SeenCampaign seen, int shown, IReadOnlyList<UnitView> units, OrganisationId top, UnitFilter? filter, Viewer viewer, ViewContext context, CancellationToken cancel)
+    private async Task<IReadOnlyList<CampaignUnitView>> BesideAsync(SeenCampaign seen, int shown, IReadOnlyList<CampaignUnitView> units, OrganisationId top, UnitFilter? filter, Viewer viewer, ViewContext context, CancellationToken cancel)
     {
         var beside = units.ToDictionary(unit => unit.Unit.Id, _ => new List<BesideView>());
         foreach (var (index, opens) in seen.Drawn.Opens.Index().Where(opens => opens.Index != shown))
@@ -142,7 +142,7 @@ public sealed class CampaignQueries
         var next = ordered.Length > UnitsOnPage ? Cursor.Write(page[^1].Tally.Late, TreePlace.Write(TreePlace.Of(page[^1].Unit, context.Organisations, context.Today))) : null;
         return new(stored.Id.ToString(), stored.Step, stored.Name, stored.State, CampaignWords.State(stored.State, context), stored.Total - total.Planned, stored.Total, context.Now.InVietnam, CampaignWords.DueOf(drawn.Until, stored), context.Organisation(shown),
             seen.Keeps, CampaignReminders.MayRemindBelow(viewer, seen, shown, context), seen.SeesCase, CampaignWords.Headline(drawn, total, context), CampaignWords.Scope(total, context), Counts(total), [.. milestones.Select(at => columns[at])], results,
-            CampaignWords.Reasons(drawn, total, context), [.. page.Select(unit => new UnitView(context.Organisation(unit.Unit), Counts(unit.Tally)))], next)
+            CampaignWords.Reasons(drawn, total, context), [.. page.Select(unit => new CampaignUnitView(context.Organisation(unit.Unit), Counts(unit.Tally)))], next)
         {
             Counted = CampaignWords.Counted(drawn, context), Structure = [.. drawn.Structure.Select(one => new ColumnView(one.Id, context.Say(one.Label)) { IsOfPeople = one.People is not null })],
             Undone = CampaignWords.Undone(drawn, total, register.Current.Definitions, context),

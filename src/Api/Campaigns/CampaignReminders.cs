@@ -14,7 +14,7 @@ namespace Procedures.Api.Campaigns;
 /// <summary>A letter to one unit.</summary>
 /// <param name="Lines">"17 chưa có lịch, hạn 15/03/2027"</param>
 /// <param name="Written">he was written to today or on the last working day, and is not again</param>
-public sealed record ReminderView(OrganisationReference Unit, string To, string Post, IReadOnlyList<string> Lines, bool Written);
+public sealed record CampaignReminderView(OrganisationReference Unit, string To, string Post, IReadOnlyList<string> Lines, bool Written);
 
 /// <summary>
 /// Reminds units of what they have not reached: when somebody asks for it, after he has seen the letters; and by themselves on the days that a milestone's ladder says.
@@ -36,11 +36,11 @@ public sealed class CampaignReminders
         (this.campaigns, this.access, this.subCases, this.post, this.registers, this.views, this.clock, this.weeks) = (campaigns, access, subCases, post, registers, views, clock, weeks);
 
     /// <summary>The letters to these units as they would go out now; null when the campaign is not there for the viewer. Units in which nothing is late get none.</summary>
-    public async Task<IReadOnlyList<ReminderView>?> PreviewAsync(Viewer viewer, CaseId id, string? step, IReadOnlyCollection<int> units, Language language, CancellationToken cancel = default)
+    public async Task<IReadOnlyList<CampaignReminderView>?> PreviewAsync(Viewer viewer, CaseId id, string? step, IReadOnlyCollection<int> units, Language language, CancellationToken cancel = default)
     {
         if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return null;
         var context = views.Context(viewer, language);
-        var letters = new List<ReminderView>();
+        var letters = new List<CampaignReminderView>();
         foreach (var letter in await LettersAsync(seen, viewer, units, context.Today, cancel))
             letters.Add(new(context.Organisation(letter.Unit), letter.To.Name, context.Role(letter.To.Role), [.. letter.Lines.Select(line => Words(line, context))], await post.IsWrittenAsync(seen.Stored, letter, context.Today, cancel)));
         return letters;

@@ -35,7 +35,7 @@ public sealed record CountsView(
     public IReadOnlyList<int> Structure { get; init; } = [];
 }
 
-public sealed record UnitView(OrganisationReference Unit, CountsView Counts)
+public sealed record CampaignUnitView(OrganisationReference Unit, CountsView Counts)
 {
     /// <summary>The campaign's other procedures.</summary>
     public IReadOnlyList<BesideView> Beside { get; init; } = [];
@@ -54,7 +54,7 @@ public sealed record ReasonView(string Id, string Words, int Count);
 /// <param name="Units">the latest first; empty where the unit has none below it: then its sub-cases are listed</param>
 public sealed record BoardView(
     string Id, string Step, string Name, string State, string StateWords, int Opened, int ToOpen, DateTimeOffset At, DateOnly? Until, OrganisationReference Unit, bool MayKeep, bool MayRemind, bool SeesCase, string Headline, string? ScopeWords,
-    CountsView Total, IReadOnlyList<ColumnView> Milestones, IReadOnlyList<ColumnView> Results, IReadOnlyList<ReasonView> Reasons, IReadOnlyList<UnitView> Units, string? Next)
+    CountsView Total, IReadOnlyList<ColumnView> Milestones, IReadOnlyList<ColumnView> Results, IReadOnlyList<ReasonView> Reasons, IReadOnlyList<CampaignUnitView> Units, string? Next)
 {
     /// <summary>What is done, and up to when: "chi bộ hoàn thành đại hội đến 17 giờ ngày 15/04/2027".</summary>
     public string Counted { get; init; } = "";

@@ -16,7 +16,7 @@ internal static class RegisterEndpoints
     /// <param name="Person">whom it was about</param>
     /// <param name="Detail">what changed, old → new</param>
     /// <param name="Repeated">the same request was answered before; nothing was done again</param>
-    public sealed record ActAnswer(int? Person, int? Organisation, string Detail, IReadOnlyList<string> Touches, bool Repeated);
+    public sealed record RegisterActAnswer(int? Person, int? Organisation, string Detail, IReadOnlyList<string> Touches, bool Repeated);
 
     public static void MapRegister(this IEndpointRouteBuilder routes)
     {
@@ -28,7 +28,7 @@ internal static class RegisterEndpoints
         members.MapPost("{id:int}/{act:regex(^(correct|change|move|recognise|end)$)}", MemberAsync);
     }
 
-    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> OrganisationAsync(
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> OrganisationAsync(
         int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterActs acts, OrganisationQueries reads, HttpContext http)
     {
         if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null) return Problems.Of(Problems.NotFound, http);
@@ -36,7 +36,7 @@ internal static class RegisterEndpoints
         return await AnswerAsync(form.Organisation(act, new(id), act == "add" ? Blank.Organisation : reads.Profile(new(id), asking.Viewer.Today), asking.Viewer.Today)!, form, preview, asking, acts, http);
     }
 
-    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> MemberAsync(
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> MemberAsync(
         int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterActs acts, MemberReads reads, HttpContext http)
     {
         var seen = act == "add" ? Blank.Member : (await reads.FindAsync(asking.Viewer.ForReads(), new(id), asking.Viewer.Today))?.Record;
@@ -45,12 +45,12 @@ internal static class RegisterEndpoints
         return await AnswerAsync(form.Member(act, seen, asking.Viewer.Today)!, form, preview, asking, acts, http);
     }
 
-    private static async Task<Results<Ok<ActAnswer>, ProblemHttpResult>> AnswerAsync(RegisterAct act, RegisterForm form, bool? preview, Asking asking, RegisterActs acts, HttpContext http)
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> AnswerAsync(RegisterAct act, RegisterForm form, bool? preview, Asking asking, RegisterActs acts, HttpContext http)
     {
         if (form.Refusal is { } unread) return Problems.Of(unread, http);
         var result = preview == true ? await acts.LookAsync(asking.Viewer, act) : await acts.DoAsync(asking.Viewer, act, http.IdempotencyOf(asking.Viewer));
         return result.Refusal is { } refusal ? Problems.Of(refusal, http)
-            : TypedResults.Ok(new ActAnswer(Known(result.Person?.Value), Known(result.Organisation?.Value), result.Detail.In(asking.Language), [.. result.Touches.Select(one => one.In(asking.Language))], result.Repeated));
+            : TypedResults.Ok(new RegisterActAnswer(Known(result.Person?.Value), Known(result.Organisation?.Value), result.Detail.In(asking.Language), [.. result.Touches.Select(one => one.In(asking.Language))], result.Repeated));
     }
 
     private static int? Known(int? id) => id is 0 ? null : id;

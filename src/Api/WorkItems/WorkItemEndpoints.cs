@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Access;
 using Procedures.Api.Cases;
 using Procedures.Api.Http;
@@ -19,16 +20,16 @@ internal static class WorkItemEndpoints
     // properties, not a constructor: what binds requests at compile time cannot name a constructor whose parameters may be null
     public sealed record InboxFilter
     {
-        public string? Box { get; init; }
-        public string? Q { get; init; }
-        public string? Only { get; init; }
-        public string? Step { get; init; }
-        public int? Organisation { get; init; }
-        public string? Sort { get; init; }
-        public string? Group { get; init; }
-        public string? Cursor { get; init; }
-        public int? Size { get; init; }
-        public bool? Sheets { get; init; }
+        [FromQuery(Name = "box")] public string? Box { get; init; }
+        [FromQuery(Name = "q")] public string? Q { get; init; }
+        [FromQuery(Name = "only")] public string? Only { get; init; }
+        [FromQuery(Name = "step")] public string? Step { get; init; }
+        [FromQuery(Name = "organisation")] public int? Organisation { get; init; }
+        [FromQuery(Name = "sort")] public string? Sort { get; init; }
+        [FromQuery(Name = "group")] public string? Group { get; init; }
+        [FromQuery(Name = "cursor")] public string? Cursor { get; init; }
+        [FromQuery(Name = "size")] public int? Size { get; init; }
+        [FromQuery(Name = "sheets")] public bool? Sheets { get; init; }
 
         internal InboxQuery Query => new(Box, Q, Only, Step, Organisation, Sort, Group, Cursor, Size ?? 50) { Sheets = Sheets ?? false };
     }

@@ -11,7 +11,7 @@ namespace Procedures.Api.Access.Users;
 internal static class UserEndpoints
 {
     public sealed record CreateRequest(int? Person, string? UserName);
-    public sealed record ReasonRequest(string? Reason);
+    public sealed record UserReasonRequest(string? Reason);
     public sealed record SubjectLinkRequest(string? Issuer, string? Sub);
     public sealed record PostRequest(string? Role, int? Organisation, DateOnly? From);
     public sealed record EndRequest(DateOnly? To);
@@ -31,8 +31,8 @@ internal static class UserEndpoints
             TypedResults.Ok(await reads.ProtocolAsync(asking.Viewer, person is { } id ? new PersonId(id) : null, cursor, asking.Language, act)));
         users.MapGet("{person:int}", One);
         users.MapPost("", (CreateRequest request, Asking asking, UserActs acts, UserQueries reads, HttpContext http) => DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName), asking, acts, reads, http));
-        users.MapPost("{person:int}/disable", (int person, ReasonRequest request, Asking asking, UserActs acts, UserQueries reads, HttpContext http) => DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http));
-        users.MapPost("{person:int}/enable", (int person, ReasonRequest request, Asking asking, UserActs acts, UserQueries reads, HttpContext http) => DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http));
+        users.MapPost("{person:int}/disable", (int person, UserReasonRequest request, Asking asking, UserActs acts, UserQueries reads, HttpContext http) => DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http));
+        users.MapPost("{person:int}/enable", (int person, UserReasonRequest request, Asking asking, UserActs acts, UserQueries reads, HttpContext http) => DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http));
         users.MapPost("{person:int}/one-time-password", (int person, Asking asking, UserActs acts, UserQueries reads, HttpContext http) => DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads, http));
         users.MapPost("{person:int}/subject", (int person, SubjectLinkRequest request, Asking asking, UserActs acts, UserQueries reads, HttpContext http) => DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads, http));
         users.MapPost("{person:int}/posts", (int person, PostRequest request, Asking asking, UserActs acts, UserQueries reads, HttpContext http) =>

@@ -32,7 +32,7 @@ internal static class FormEndpoints
     /// <param name="Unit">an organisation; none: one's own</param>
     /// <param name="Period">2026, 2026-H1, 2026-01-01..2026-11-20</param>
     /// <param name="ForThoseBelow">also for organisations below that have not locked themselves</param>
-    public sealed record LockRequest(int? Unit, string Period, bool ForThoseBelow = false);
+    public sealed record FormLockRequest(int? Unit, string Period, bool ForThoseBelow = false);
     public sealed record FormFileRequest(int? Unit = null, string? Period = null);
     public sealed record ReopenRequest(int? Unit, string Period, string? Reason);
 
@@ -60,7 +60,7 @@ internal static class FormEndpoints
         Asked(unit, period, asking, forms) is var (at, of) && await papers.PrintAsync(asking.Viewer, at, of, http.RequestAborted) is { } html
             ? Documents.Word.WordAnswers.Download(http, $"Số liệu {of.Name.Vi}", [new(html)]) : Problems.Of(Problems.NotFound, http);
 
-    private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(LockRequest request, Asking asking, FormQueries forms, LockActs acts, HttpContext http)
+    private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(FormLockRequest request, Asking asking, FormQueries forms, LockActs acts, HttpContext http)
     {
         if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of)) return Problems.Of(Problems.NotFound, http);
         var (units, refusal) = await acts.LockAsync(asking.Viewer, at, of, request.ForThoseBelow, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
