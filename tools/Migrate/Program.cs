@@ -1,37 +1,63 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Design;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Migrations.Design;
 using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage;
 
-// dotnet run --project tools/Migrate -- NAME      adds a migration for each database
-if (args.Length != 1)
+// dotnet run --project tools/Migrate -- NAME      adds a migration for each database, as SQL, and renews the model snapshots
+if (args is not [var name] || !name.All(char.IsAsciiLetterOrDigit))
 {
-    Console.Error.WriteLine("Name the migration: dotnet run --project tools/Migrate -- NAME");
+    Console.Error.WriteLine("Name the migration in letters and digits: dotnet run --project tools/Migrate -- NAME");
     return 1;
 }
-var folder = new DirectoryInfo(AppContext.BaseDirectory);
-while (!File.Exists(Path.Combine(folder.FullName, "Procedures.sln")))
-    folder = folder.Parent ?? throw new InvalidOperationException("Run it inside the repository.");
-var api = Path.Combine(folder.FullName, "src", "Api");
+var root = new DirectoryInfo(AppContext.BaseDirectory);
+while (!File.Exists(Path.Combine(root.FullName, "Procedures.sln")))
+    root = root.Parent ?? throw new InvalidOperationException("Run it inside the repository.");
 
-(string Name, ProceduresDb Db, string Services)[] databases =
-[
-    ("Sqlite", new SqliteDb(new DbContextOptionsBuilder<SqliteDb>().UseSqlite("Data Source=:memory:").Options),
-        "Microsoft.EntityFrameworkCore.Sqlite.Design.Internal.SqliteDesignTimeServices, Microsoft.EntityFrameworkCore.Sqlite"),
-    ("Postgres", new PostgresDb(new DbContextOptionsBuilder<PostgresDb>().UseNpgsql("Host=none").Options),
-        "Npgsql.EntityFrameworkCore.PostgreSQL.Design.Internal.NpgsqlDesignTimeServices, Npgsql.EntityFrameworkCore.PostgreSQL"),
-];
-foreach (var (name, db, own) in databases)
+using var sqlite = new SqliteDb(new DbContextOptionsBuilder<SqliteDb>().UseSqlite("Data Source=:memory:").Options);
+using var postgres = new PostgresDb(new DbContextOptionsBuilder<PostgresDb>().UseNpgsql("Host=none").Options);
+var id = sqlite.GetService<IMigrationsIdGenerator>().GenerateId(name);
+if (string.CompareOrdinal(id, SqlMigrations.Sqlite.Ids[^1]) <= 0)
+{
+    Console.Error.WriteLine($"{id} would stand before the latest migration. Check the clock of this machine.");
+    return 1;
+}
+Write("Sqlite", sqlite, "Microsoft.EntityFrameworkCore.Sqlite.Design.Internal.SqliteDesignTimeServices, Microsoft.EntityFrameworkCore.Sqlite");
+Write("Postgres", postgres, "Npgsql.EntityFrameworkCore.PostgreSQL.Design.Internal.NpgsqlDesignTimeServices, Npgsql.EntityFrameworkCore.PostgreSQL");
+return 0;
+
+void Write(string database, DbContext db, string designServices)
+{
+    var folder = Path.Combine(root.FullName, "src", "Api", "Storage", "Migrations", database);
+    var migration = Path.Combine(folder, $"{id}.sql");
+    var model = db.GetService<IDesignTimeModel>().Model;
+    var snapshot = db.GetService<IMigrationsAssembly>().ModelSnapshot!;
+    File.WriteAllText(migration, Sql(db, snapshot, model));
+    File.WriteAllText(Path.Combine(folder, $"{snapshot.GetType().Name}.cs"), SnapshotCode(db, snapshot.GetType(), model, designServices));
+    Console.WriteLine($"{database}: {Path.GetRelativePath(root.FullName, migration)}");
+}
+
+static string Sql(DbContext db, ModelSnapshot snapshot, IModel model)
+{
+    var before = db.GetService<IModelRuntimeInitializer>().Initialize(snapshot.Model);
+    var changes = db.GetService<IMigrationsModelDiffer>().GetDifferences(before.GetRelationalModel(), model.GetRelationalModel());
+    var statements = db.GetService<IMigrationsSqlGenerator>().Generate(changes, model)
+        .Select(command => command.CommandText.Trim())
+        // SQLite ignores this switch inside a transaction, and the model has no foreign keys
+        .Where(statement => !statement.StartsWith("PRAGMA foreign_keys", StringComparison.Ordinal))
+        .DefaultIfEmpty("-- The model has not changed. Write the statements here.");
+    return string.Join("\n\n", statements) + "\n";
+}
+
+static string SnapshotCode(DbContext db, Type snapshot, IModel model, string designServices)
 {
     var services = new ServiceCollection().AddEntityFrameworkDesignTimeServices().AddDbContextDesignTimeServices(db);
-    ((IDesignTimeServices)Activator.CreateInstance(Type.GetType(own, throwOnError: true)!)!).ConfigureDesignTimeServices(services);
+    ((IDesignTimeServices)Activator.CreateInstance(Type.GetType(designServices, throwOnError: true)!)!).ConfigureDesignTimeServices(services);
     using var provider = services.BuildServiceProvider();
     using var scope = provider.CreateScope();
-    var scaffolder = scope.ServiceProvider.GetRequiredService<IMigrationsScaffolder>();
-    // a namespace for each database, or the second one would take the first one's snapshot for its own
-    var migration = scaffolder.ScaffoldMigration(args[0], "Procedures.Api", $"Storage.Migrations.{name}", "C#", false);
-    var files = scaffolder.Save(api, migration, Path.Combine(api, "Storage", "Migrations", name), false);
-    Console.WriteLine($"{name}: {Path.GetRelativePath(folder.FullName, files.MigrationFile!)}");
+    var generator = scope.ServiceProvider.GetRequiredService<IMigrationsCodeGeneratorSelector>().Select("C#");
+    return generator.GenerateSnapshot(snapshot.Namespace, db.GetType(), snapshot.Name, model);
 }
-return 0;

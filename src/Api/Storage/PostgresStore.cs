@@ -1,4 +1,6 @@
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
 using NpgsqlTypes;
 
@@ -86,13 +88,27 @@ internal sealed class PostgresStore : IStore
     public bool IsPassing(Exception exception) => exception is NpgsqlException { IsTransient: true } or TimeoutException
         || exception is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CrashShutdown or PostgresErrorCodes.CannotConnectNow };
 
-    public Task<bool> IsCurrentAsync(CancellationToken cancel) => SchemaVersion.IsCurrentAsync<PostgresDb>(this, cancel);
+    public Task<bool> IsCurrentAsync(CancellationToken cancel) => SchemaVersion.IsCurrentAsync(this, SqlMigrations.Postgres, cancel);
 
     public async Task MigrateAsync(CancellationToken cancel)
     {
         if (await IsCurrentAsync(cancel)) return;
-        await using var db = Open();
-        await db.Database.MigrateAsync(cancel);
+        await using var connection = await OpenOrCreateAsync(cancel);
+        await SqlMigrations.Postgres.ApplyAsync(connection, cancel: cancel);
+    }
+
+    private async Task<NpgsqlConnection> OpenOrCreateAsync(CancellationToken cancel)
+    {
+        try
+        {
+            return await source.OpenConnectionAsync(cancel);
+        }
+        catch (PostgresException absent) when (absent.SqlState == PostgresErrorCodes.InvalidCatalogName)
+        {
+            await using var db = Open();
+            await db.GetService<IRelationalDatabaseCreator>().CreateAsync(cancel);
+            return await source.OpenConnectionAsync(cancel);
+        }
     }
 
     public async Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel)

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Tables;
 
 namespace Procedures.Api.Storage;
 
-/// <summary>The one model of both databases. EF Core owns the schema, the migrations and the queries; steps are written by <see cref="IStore"/>.</summary>
+/// <summary>The one model of both databases. EF Core owns the schema and the queries, and writes the <see cref="SqlMigrations"/>; steps are written by <see cref="IStore"/>.</summary>
 internal abstract class ProceduresDb(DbContextOptions options) : DbContext(options)
 {
     public DbSet<CaseRow> Cases => Set<CaseRow>();
@@ -87,7 +87,7 @@ internal abstract class ProceduresDb(DbContextOptions options) : DbContext(optio
     }
 }
 
-// One context for each database, so that each has its own migrations.
+// One context for each database, so that each has its own model snapshot.
 internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : ProceduresDb(options);
 
 internal sealed class PostgresDb(DbContextOptions<PostgresDb> options) : ProceduresDb(options);

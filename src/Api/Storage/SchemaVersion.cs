@@ -1,8 +1,5 @@
 using System.Data.Common;
-using System.Reflection;
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Migrations;
 using Npgsql;
 using Procedures.Api.Operation;
 
@@ -14,9 +11,9 @@ internal static class SchemaVersion
     private static readonly Statement Applied = new("""select max("MigrationId") from "__EFMigrationsHistory" """);
 
     /// <exception cref="ConfigurationFaultException">The database is of a newer program, which has stored what this one does not know.</exception>
-    public static async Task<bool> IsCurrentAsync<TContext>(IStore store, CancellationToken cancel) where TContext : ProceduresDb
+    public static async Task<bool> IsCurrentAsync(IStore store, SqlMigrations migrations, CancellationToken cancel)
     {
-        var (applied, latest) = (await ReadAsync(store, cancel), LatestOf<TContext>());
+        var (applied, latest) = (await ReadAsync(store, cancel), migrations.Ids[^1]);
         if (string.CompareOrdinal(applied, latest) > 0)
             throw new ConfigurationFaultException(
                 $"Cơ sở dữ liệu này của một phiên bản mới hơn ({applied}); chương trình này chỉ biết đến {latest}. Đề nghị cài phiên bản mới hơn, hoặc khôi phục bản sao lưu trước khi nâng cấp.",
@@ -38,8 +35,4 @@ internal static class SchemaVersion
         }
         return applied;
     }
-
-    private static string LatestOf<TContext>() => typeof(TContext).Assembly.GetTypes()
-        .Where(type => type.BaseType == typeof(Migration) && type.GetCustomAttribute<DbContextAttribute>()!.ContextType == typeof(TContext))
-        .Max(type => type.GetCustomAttribute<MigrationAttribute>()!.Id)!;
 }

@@ -94,7 +94,7 @@ internal sealed class SqliteStore : IStore
 
     public async Task<bool> ExistsAsync(CancellationToken cancel) => IsThere && await SchemaVersion.ReadAsync(this, cancel) is not null;
 
-    public async Task<bool> IsCurrentAsync(CancellationToken cancel) => IsThere && await SchemaVersion.IsCurrentAsync<SqliteDb>(this, cancel);
+    public async Task<bool> IsCurrentAsync(CancellationToken cancel) => IsThere && await SchemaVersion.IsCurrentAsync(this, SqlMigrations.Sqlite, cancel);
 
     /// <summary>Writes the database of this moment into an empty file; steps go on meanwhile.</summary>
     public async Task SaveAsync(string into, CancellationToken cancel)
@@ -113,14 +113,11 @@ internal sealed class SqliteStore : IStore
         if (await IsCurrentAsync(cancel)) return;
         // nobody may work on it meanwhile
         await using var alone = owned is null ? await HostLock.TakeAsync(File, cancel) : null;
-        await using var db = Open();
-        var exists = await db.Database.CanConnectAsync(cancel);
-        if (exists && await db.Database.SqlQueryRaw<int>("select count(*) as Value from sqlite_master where name = '__EFMigrationsLock'").SingleAsync(cancel) > 0)
-        {
-            // A host that was killed while it migrated leaves its lock behind, and EF would wait for it for ever. One host owns the file, so the lock is stale.
-            await db.Database.ExecuteSqlRawAsync("delete from \"__EFMigrationsLock\"", cancel);
-        }
-        await db.Database.MigrateAsync(cancel);
+        await using var connection = new SqliteConnection(connectionString);
+        await connection.OpenAsync(cancel);
+        await using var useLog = new SqliteCommand("pragma journal_mode = wal", connection);
+        await useLog.ExecuteNonQueryAsync(cancel);
+        await SqlMigrations.Sqlite.ApplyAsync(connection, cancel: cancel);
     }
 
     public Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel) => writer.Value.ImportAsync(tables);

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Infrastructure;
-using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Cases;
 using Procedures.Api.Seeds;
@@ -404,7 +402,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var entries = (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.Entries;
         await using var host = await store.StartEmptyAsync();
         var old = host.GetRequiredService<IStore>();
-        await using (var db = old.Open()) await db.GetService<IMigrator>().MigrateAsync("First");
+        await using (var db = old.Open())
+        {
+            await db.Database.OpenConnectionAsync();
+            var migrations = old is SqliteStore ? SqlMigrations.Sqlite : SqlMigrations.Postgres;
+            await migrations.ApplyAsync(db.Database.GetDbConnection(), count: 1);
+        }
         // as that release wrote them: plain texts
         var insertEntry = new Statement(StepStatements.InsertEvent.Sql, [.. StepStatements.InsertEvent.Columns[..^1], Column.Str]);
         var insertCase = new Statement(
@@ -709,7 +712,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task No_change_of_the_model_is_without_its_migration()
     {
         await using var db = store.Store.Open();
-        Microsoft.EntityFrameworkCore.RelationalDatabaseFacadeExtensions.HasPendingModelChanges(db.Database).ShouldBeFalse();
+        db.Database.HasPendingModelChanges().ShouldBeFalse();
     }
 }
 
