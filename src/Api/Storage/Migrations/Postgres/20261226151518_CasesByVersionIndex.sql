@@ -1,0 +1,1 @@
+-- Only SQLite had lost the index ix_cases_definition_version_status_opened_at.
