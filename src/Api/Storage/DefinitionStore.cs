@@ -55,45 +55,56 @@ public sealed class DefinitionStore
     public async Task<bool> ImportAsync(string json, bool publish, CancellationToken cancel = default)
     {
         var document = WorkflowDocument.Parse(json);
-        var definition = document.ToDefinition();
-        if (publish && DefinitionChecks.Run(document, register.CheckFacts()) is var problems && problems.Any(problem => problem.Severity == Severity.Error))
-            throw new DefinitionRefusedException([.. problems.Where(problem => problem.Severity == Severity.Error)]);
-        var now = Instant.From(time.GetUtcNow());
-        var touched = await store.WriteAsync(
-        [
-            Insert.With(definition.VersionId, definition.Id, definition.Version, publish, definition.Name.Vi, json, now, publish ? now : null),
-            Supersede.With(definition.VersionId, definition.Id, false), .. publish ? Switches.OfNew(definition) : [], MoveVersion.With(),
-        ], cancel);
+        if (publish && DefinitionChecks.Errors(document, register.CheckFacts()) is { IsEmpty: false } errors) throw new DefinitionRefusedException(errors);
+        var touched = await store.WriteAsync([.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()], cancel);
         if (touched[0] == 0) return false;
         await register.RefreshAsync(cancel);
         return true;
     }
 
-    /// <summary>The drawings that come with the program. A changed drawing comes with a new version.</summary>
+    /// <summary>The drawings that come with the program: all new ones in one commit, or none. A changed drawing comes with a new version.</summary>
     internal async Task ImportFilesAsync(string folder, CancellationToken cancel)
     {
-        string[] waiting = [.. Directory.EnumerateFiles(folder, "workflow.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal)];
-        while (waiting.Length > 0)
+        var files = await NewFilesAsync(folder, cancel);
+        if (files.Count == 0) return;
+        // one may open cases of another, so each is checked as if all were here
+        var definitions = register.Current.Definitions.With(files.Select(file => file.Definition));
+        var facts = RegisterCache.CheckFacts(register.Current with { Definitions = definitions }, today: null);
+        foreach (var file in files)
         {
-            var refused = new List<(string File, string Why)>();
-            foreach (var file in waiting)
-            {
-                var json = await File.ReadAllTextAsync(file, cancel);
-                using var document = JsonDocument.Parse(json);
-                if (document.RootElement.TryGetProperty("id", out var id) && register.Current.Definitions.Has(id.GetString() ?? "")) continue;
-                try
-                {
-                    await ImportAsync(json, publish: true, cancel);
-                }
-                catch (DefinitionRefusedException problems)
-                {
-                    refused.Add((file, problems.Message));
-                }
-            }
-            // one may open cases of another that comes after it
-            if (refused.Count == waiting.Length) throw new ConfigurationFaultException($"{refused[0].File}: {refused[0].Why}");
-            waiting = [.. refused.Select(one => one.File)];
+            if (DefinitionChecks.Errors(file.Document, facts) is { IsEmpty: false } errors)
+                throw new ConfigurationFaultException($"{file.Path}: {new DefinitionRefusedException(errors).Message}");
         }
+        await store.WriteAsync([.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()], cancel);
+        await register.ReloadAsync(definitions, cancel);
+    }
+
+    private sealed record ShippedFile(string Path, string Json, WorkflowDocument Document, Definition Definition);
+
+    private async Task<List<ShippedFile>> NewFilesAsync(string folder, CancellationToken cancel)
+    {
+        var files = new List<ShippedFile>();
+        foreach (var path in Directory.EnumerateFiles(folder, "workflow.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        {
+            var json = await File.ReadAllTextAsync(path, cancel);
+            using var plain = JsonDocument.Parse(json);
+            if (plain.RootElement.TryGetProperty("id", out var id) && register.Current.Definitions.Has(id.GetString() ?? "")) continue;
+            var document = WorkflowDocument.Parse(json);
+            files.Add(new(path, json, document, document.ToDefinition()));
+        }
+        return files;
+    }
+
+    /// <summary>The first call inserts the version, and touches no row when it is here already.</summary>
+    private Call[] Adding(Definition definition, string json, bool publish)
+    {
+        var now = Instant.From(time.GetUtcNow());
+        return
+        [
+            Insert.With(definition.VersionId, definition.Id, definition.Version, publish, definition.Name.Vi, json, now, publish ? now : null),
+            Supersede.With(definition.VersionId, definition.Id, false),
+            .. publish ? Switches.OfNew(definition) : [],
+        ];
     }
 }
 

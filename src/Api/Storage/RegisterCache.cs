@@ -58,6 +58,23 @@ public sealed class DefinitionBook
         latest = all.Where(row => row.Published).GroupBy(row => row.Procedure).ToImmutableDictionary(group => group.Key, group => group.MaxBy(row => row.Version).VersionId);
     }
 
+    private DefinitionBook(ImmutableDictionary<string, Lazy<Definition>> versions, ImmutableDictionary<string, string> latest, ImmutableDictionary<string, SwitchOrder?> switches) =>
+        (this.versions, this.latest, Switches) = (versions, latest, switches);
+
+    /// <summary>The book as it would be if these versions were published too.</summary>
+    internal DefinitionBook With(IEnumerable<Definition> added)
+    {
+        var allVersions = versions.ToBuilder();
+        var allLatest = latest.ToBuilder();
+        foreach (var definition in added)
+        {
+            allVersions[definition.VersionId] = new(definition);
+            var isNewest = !allLatest.TryGetValue(definition.Id, out var before) || allVersions[before].Value.Version < definition.Version;
+            if (isNewest) allLatest[definition.Id] = definition.VersionId;
+        }
+        return new(allVersions.ToImmutable(), allLatest.ToImmutable(), Switches);
+    }
+
     /// <summary>Procedures that an order switches on, by id; null: it has not come yet.</summary>
     public ImmutableDictionary<string, SwitchOrder?> Switches { get; }
 
@@ -114,6 +131,20 @@ public sealed class RegisterCache : IDisposable
         Account? account = null;
         var now = await RefreshAsync([Accounts.Reading(userName, found => account ??= found)], cancel);
         return (now, account);
+    }
+
+    /// <summary>Reads the register after this host has stored these definitions. They are not parsed a second time.</summary>
+    internal async Task ReloadAsync(DefinitionBook stored, CancellationToken cancel)
+    {
+        await loading.WaitAsync(cancel);
+        try
+        {
+            current = await RegisterLoading.LoadAsync(files, Current with { Definitions = stored }, queries => store.ReadAsync(cancel, queries));
+        }
+        finally
+        {
+            loading.Release();
+        }
     }
 
     /// <param name="beside">what else is read in the same round trip</param>

@@ -20,7 +20,8 @@ internal static class RegisterLoading
     private static readonly Statement Absences = new("select a.person, a.first_day, a.last_day, a.substitute, p.name from absences a left join persons p on p.id = a.substitute");
     private static readonly Statement Seats = new("select organisation, body, person, name, valid_from, valid_to from body_members order by organisation, body, person");
     private static readonly Statement Days = new("select organisation, day, kind, vi, en, source, state, provisional from calendar_days");
-    private static readonly Statement Definitions = new("select version_id, procedure, version, published, json from definitions where published_at is not null");
+    private static readonly Statement Definitions = new("select version_id, procedure, version, published from definitions where published_at is not null");
+    private static readonly ManyStatement Drawings = new("select version_id, json from definitions where version_id in ($keys)", Column.Str);
 
     public static async Task<Register> LoadAsync(RegisterFiles files, Register? known, Func<Query[], Task> read)
     {
@@ -34,7 +35,7 @@ internal static class RegisterLoading
         var absences = new List<Absence>();
         var seats = new List<BodyMember>();
         var days = new List<CalendarEdit>();
-        var definitions = new List<(string, string, int, bool, Lazy<Definition>)>();
+        var definitions = new List<(string VersionId, string Procedure, int Version, bool Published)>();
         var switches = new Dictionary<string, SwitchOrder?>();
         var entered = new List<OwnEntry>();
         // The version first: what is read after it is at least as new, and is read again when it has moved.
@@ -50,9 +51,11 @@ internal static class RegisterLoading
             new(Absences.With(), row => absences.Add(new(row.Person(0), row.Day(1), row.Day(2), row.PersonOrNull(3), row.TextOrNull(4)))),
             new(Seats.With(), row => seats.Add(new(row.Organisation(0), row.Text(1), row.Person(2), row.Text(3), row.Day(4), row.DayOrNull(5)))),
             new(Days.With(), row => days.Add(Day(row))),
-            new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3), known?.Definitions.Known(row.Text(0)) ?? Lazily(row.Text(4))))),
+            new(Definitions.With(), row => definitions.Add((row.Text(0), row.Text(1), row.Int(2), row.Flag(3)))),
             Switches.All(switches), OwnEntries.After(known?.Own.Last ?? 0, entered.Add),
         ]);
+        var drawings = await DrawingsAsync([.. definitions.Select(row => row.VersionId)], known?.Definitions ?? DefinitionBook.Empty, read);
+        var book = new DefinitionBook(definitions.Select(row => (row.VersionId, row.Procedure, row.Version, row.Published, drawings[row.VersionId])), switches.ToImmutableDictionary());
         var parentsOf = parents.ToLookup(row => row.Of, row => row.Row);
         var typesOf = types.ToLookup(row => row.Of, row => row.Row);
         var flagsOf = flags.ToLookup(row => row.Of, row => row.Row);
@@ -61,11 +64,20 @@ internal static class RegisterLoading
         // An empty register still needs a root, so that the host can start before the first import.
         if (tree.Length == 0) tree = [Nothing];
         var (rules, competence) = known is null ? (files.Shipped.Rules, files.Shipped.Competence) : (known.Rules, known.Competence);
-        var loaded = new Register(version, new OrganisationDirectory(version, tree, positions, absences, seats, known?.Directory.Known), new Calendars(files.Calendar, days), rules, competence, new DefinitionBook(definitions, switches.ToImmutableDictionary()), files.Province)
+        var loaded = new Register(version, new OrganisationDirectory(version, tree, positions, absences, seats, known?.Directory.Known), new Calendars(files.Calendar, days), rules, competence, book, files.Province)
         {
             Shipped = files.Shipped, Own = known?.Own ?? OwnLayer.Empty,
         };
         return entered.Count == 0 ? loaded : loaded.With(entered);
+    }
+
+    /// <summary>A published version never changes, and all of them are megabytes: only the unknown ones are read.</summary>
+    private static async Task<Dictionary<string, Lazy<Definition>>> DrawingsAsync(string[] versionIds, DefinitionBook known, Func<Query[], Task> read)
+    {
+        var drawings = versionIds.Where(known.Has).ToDictionary(id => id, id => known.Known(id)!);
+        string[] unknown = [.. versionIds.Where(id => !known.Has(id))];
+        if (unknown.Length > 0) await read([.. Drawings.Of(unknown, row => drawings[row.Text(0)] = Lazily(row.Text(1)))]);
+        return drawings;
     }
 
     private static Organisation Bare(Row row) => new(row.Organisation(0), row.Text(1), row.Text(2), row.Text(3), [], [], [], row.TextOrNull(4), row.Day(5), row.DayOrNull(6))

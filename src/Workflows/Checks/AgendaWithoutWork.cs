@@ -7,6 +7,8 @@ internal sealed class AgendaWithoutWork : DefinitionCheck
 {
     public override string Id => "agenda-without-work";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         // without the published procedures nobody can say what stands on a sheet

@@ -11,6 +11,8 @@ internal sealed class BranchEndsAndReturns : DefinitionCheck
 {
     public override string Id => "branch-ends-and-returns";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var map = drawing.Definition.Map;

@@ -8,6 +8,8 @@ internal sealed class DeadlineMissing : DefinitionCheck
 {
     public override string Id => "deadline-missing";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) => drawing.Steps
         .Where(step => step is { Deadline: null, Campaign.Until: null } or { Deadline: null, Campaign: null } && drawing.Reachable.Contains(step.Id) && !drawing.Definition.Spans.Any(span => !span.Watch && Covers(drawing, span, step.Id)))
         .Select(step => Warning(step.Id, "deadline", $"{At(step).Vi} không có thời hạn nào; không ai được nhắc khi việc để lâu.", $"{At(step).En} has no deadline; nobody is reminded when it waits for long."));

@@ -11,6 +11,8 @@ internal sealed class DeadlineShorterThanReminder : DefinitionCheck
 {
     public override string Id => "deadline-shorter-than-reminder";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         IEnumerable<(string? Node, string Path, Duration? Allowed, IEnumerable<LadderRung> Rungs)> deadlines =

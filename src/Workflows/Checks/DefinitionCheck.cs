@@ -14,6 +14,9 @@ public abstract class DefinitionCheck
     /// <summary>ASCII kebab-case; stands in every problem it finds. Never changes.</summary>
     public abstract string Id { get; }
 
+    /// <summary>It never finds an error.</summary>
+    internal virtual bool OnlyWarns => false;
+
     /// <summary>Everything of its kind that is wrong. Never throws for a definition that could be read, however broken.</summary>
     public abstract IEnumerable<DefinitionProblem> Find(Drawing drawing);
 

@@ -16,13 +16,19 @@ public static class DefinitionChecks
     ];
 
     /// <summary>What is wrong, errors first. Paths lead into the step's JSON, or into the procedure's own properties.</summary>
-    public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts)
+    public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts) => Run(document, facts, All);
+
+    /// <summary>Only what blocks publishing. It is quicker than <see cref="Run(WorkflowDocument, CheckFacts)"/>, because checks that only warn do not run.</summary>
+    public static ImmutableArray<DefinitionProblem> Errors(WorkflowDocument document, CheckFacts facts) =>
+        [.. Run(document, facts, All.Where(check => !check.OnlyWarns)).Where(problem => problem.Severity == Severity.Error)];
+
+    private static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts, IEnumerable<DefinitionCheck> checks)
     {
         var drawing = new Drawing(document, facts);
         var paths = new JsonPaths(document);
         // Other checks follow a term to what it stands on. They wait until every term has an end.
         DefinitionProblem[] endless = [.. new EndlessTerm().Find(drawing)];
-        var problems = endless.Length > 0 ? endless : All.SelectMany(check => check.Find(drawing));
+        var problems = endless.Length > 0 ? endless : checks.SelectMany(check => check.Find(drawing));
         return [.. problems.Select(problem => problem with { Path = paths.Find(problem.Node, problem.Path) }).Distinct().OrderBy(problem => problem.Severity)];
     }
 }

@@ -12,6 +12,8 @@ internal sealed class EmptyOnSomeWay : DefinitionCheck
 {
     public override string Id => "empty-on-some-way";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var ways = new Dictionary<string, IReadOnlySet<string>>();

@@ -9,6 +9,8 @@ internal sealed class LeavesCircle : DefinitionCheck
 {
     public override string Id => "leaves-circle";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing) => [.. drawing.Definition.HasCircle ? Mails(drawing) : [], .. Cases(drawing)];
 
     private IEnumerable<DefinitionProblem> Mails(Drawing drawing)

@@ -8,6 +8,8 @@ internal sealed class MissingEnglish : DefinitionCheck
 {
     public override string Id => "missing-english";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         var definition = drawing.Definition;

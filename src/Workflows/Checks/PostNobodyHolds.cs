@@ -9,6 +9,8 @@ internal sealed class PostNobodyHolds : DefinitionCheck
 {
     public override string Id => "post-nobody-holds";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Facts is not { Organisations: { } directory, Today: { } today }) yield break;

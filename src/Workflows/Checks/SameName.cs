@@ -9,6 +9,8 @@ internal sealed class SameName : DefinitionCheck
 {
     public override string Id => "same-name";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Definition is { SubjectKind: Subject.OrganisationKind, Title: null, Start: { Single: false, Every: null, Openings.IsEmpty: true } } definition && !definition.Class.IsNeedToKnow() && drawing.Steps.Any(step => !step.Fields.IsEmpty))

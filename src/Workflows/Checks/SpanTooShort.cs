@@ -11,6 +11,8 @@ internal sealed class SpanTooShort : DefinitionCheck
 {
     public override string Id => "span-too-short";
 
+    internal override bool OnlyWarns => true;
+
     /// <summary>A drawing has more ways than anybody can walk: after so many steps the sum found so far must do.</summary>
     private const int MostSteps = 20_000;
 

@@ -8,6 +8,8 @@ internal sealed class UsedBeforeFilled : DefinitionCheck
 {
     public override string Id => "used-before-filled";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         foreach (var mention in drawing.Mentions.Where(mention => mention.Node is not null))

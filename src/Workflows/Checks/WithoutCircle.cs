@@ -7,6 +7,8 @@ internal sealed class WithoutCircle : DefinitionCheck
 {
     public override string Id => "without-circle";
 
+    internal override bool OnlyWarns => true;
+
     public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
     {
         if (drawing.Definition is { Class: var @class, Circle: null } && @class.IsNeedToKnow())

@@ -13,7 +13,12 @@ public sealed class WorkflowDocument
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, NewLine = "\n" };
 
+    // whoever stores a document and its checks both ask for the typed view
+    private Reading? lastRead;
+
     private WorkflowDocument(JsonObject json) => Json = json;
+
+    private sealed record Reading(string Text, Definition Definition);
 
     /// <summary>The raw definition. Editing it edits the document.</summary>
     public JsonObject Json { get; }
@@ -42,10 +47,13 @@ public sealed class WorkflowDocument
     /// <summary>The typed view. Never refuses: what is wrong is listed in <see cref="Problems"/>, and an unknown kind of step becomes an <see cref="Steps.UnknownNode"/>.</summary>
     public Definition ToDefinition()
     {
+        var text = Json.ToJsonString();
+        if (lastRead is { } last && last.Text == text) return last.Definition;
         var problems = new List<DefinitionProblem>();
-        using var document = JsonDocument.Parse(Json.ToJsonString());
+        using var document = JsonDocument.Parse(text);
         var definition = new DefinitionReader(new Source(document.RootElement.Clone(), "$", problems)).Read();
         Problems = [.. problems];
+        lastRead = new(text, definition);
         return definition;
     }
 

@@ -25,6 +25,14 @@ public sealed class DefinitionChecksTests
         CheckExamples.Found(check, "bad").ShouldBe(expected, ignoreOrder: true);
     }
 
+    [Theory, MemberData(nameof(Ids))]
+    public void Asking_for_errors_alone_misses_none(string check)
+    {
+        var bad = CheckExamples.Read(check).GetProperty("bad").GetRawText();
+        var errors = CheckExamples.All(bad).Where(problem => problem.Severity == Severity.Error);
+        DefinitionChecks.Errors(WorkflowDocument.Parse(bad), CheckExamples.Facts).ShouldBe(errors);
+    }
+
     /// <summary>A good example is good: whoever copies it may publish it. (One of them has a script's name, another a rule nobody has.)</summary>
     [Theory, MemberData(nameof(Ids))]
     public void A_good_example_may_be_published(string check) =>
