@@ -133,7 +133,7 @@ internal sealed class OpeningLook(Definition definition, Facts facts, Subject su
             {
                 if (period?.End < since || period is not null && opening.Once.IsEmpty && had(period.Id)) continue;
                 // a suggestion has its days in common with all others: the register is asked last
-                if (opening.Suggest is not null && !IsOpen(opening, Of(opening, period)) || !IsInScope(opening, period)) continue;
+                if (opening.Suggest is not null && !IsOpen(opening, DaysOf(opening, period)) || !IsInScope(opening, period)) continue;
                 var occasion = Of(opening, period);
                 if (IsOpen(opening, occasion)) yield return (opening, occasion);
             }
@@ -181,10 +181,19 @@ internal sealed class OpeningLook(Definition definition, Facts facts, Subject su
 
     private Occasion Of(Opening opening, Period? period)
     {
+        var occasion = DaysOf(opening, period);
+        if (opening.Once.IsEmpty) return occasion;
+        // like the last day itself, these values do not see the last day
+        var values = Values(Today, occasion with { Closes = null });
+        return occasion with { Once = [.. opening.Once.Select(term => term.Of(values).Print())] };
+    }
+
+    /// <summary>The occasion without <see cref="Occasion.Once"/>, which may read every member below an organisation.</summary>
+    private Occasion DaysOf(Opening opening, Period? period)
+    {
         var occasion = new Occasion(period);
         occasion = occasion with { Planned = opening.Planned?.Of(Values(Today, occasion)).Day };
-        var values = Values(Today, occasion);
-        return occasion with { Closes = opening.Closes?.Of(values).Day, Once = opening.Once.IsEmpty ? default : [.. opening.Once.Select(term => term.Of(values).Print())] };
+        return occasion with { Closes = opening.Closes?.Of(Values(Today, occasion)).Day };
     }
 
     /// <summary>The periods around today: one may be entered after its end, another opens before it begins.</summary>
