@@ -23,7 +23,9 @@ internal static class BeginEndpoints
         services.AddSingleton<BeginQueries>();
         services.AddSingleton(it => new FirstDayActs(
             it.GetRequiredService<IStore>(), it.GetRequiredService<RegisterCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<FirstDays>(), it.GetRequiredService<DailyOpenings>()));
-        services.AddSingleton(it => new SwitchActs(it.GetRequiredService<IStore>(), it.GetRequiredService<RegisterCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<BackupKey>()));
+        services.AddSingleton(it => new SwitchActs(
+            it.GetRequiredService<IStore>(), it.GetRequiredService<RegisterCache>(), it.GetRequiredService<CaseClock>(),
+            it.GetRequiredService<BackupKey>(), it.GetRequiredService<DemoMode>()));
         services.AddSingleton(it => new PaperBookActs(it.GetRequiredService<IStore>(), it.GetRequiredService<RegisterCache>(), it.GetRequiredService<CaseClock>()));
         services.AddSingleton(it => new MailTrial(it.GetRequiredService<AccessMails>(), it.GetRequiredService<IMailTransport>(), it.GetRequiredService<Accounts>()));
         return services;

@@ -1,3 +1,4 @@
+using Procedures.Api.Access;
 using Procedures.Api.Access.Users;
 using Procedures.Api.Cases;
 using Procedures.Api.Operation;
@@ -22,9 +23,14 @@ public sealed class SwitchActs
     private readonly IStore store;
     private readonly RegisterCache register;
     private readonly CaseClock clock;
-    private readonly BackupKey key;
+    private readonly bool lacksBackupKey;
 
-    internal SwitchActs(IStore store, RegisterCache register, CaseClock clock, BackupKey key) => (this.store, this.register, this.clock, this.key) = (store, register, clock, key);
+    internal SwitchActs(IStore store, RegisterCache register, CaseClock clock, BackupKey key, DemoMode demo)
+    {
+        (this.store, this.register, this.clock) = (store, register, clock);
+        // a demo has no secrets, and no nightly backup that would fail
+        lacksBackupKey = !key.IsSet && !demo.On;
+    }
 
     /// <summary>Those that need an order, with it where it has come.</summary>
     public IReadOnlyList<SwitchView> List(Language language)
@@ -53,7 +59,7 @@ public sealed class SwitchActs
             {
                 if (!switches.TryGetValue(procedure, out var before) || register.Current.Definitions.LatestDrawn(procedure) is not { } definition) return Http.Problems.NotFound;
                 // a backup with restricted cases in it is encrypted or is not made
-                if (definition.Class.IsNeedToKnow() && !key.IsSet) return NoKey;
+                if (definition.Class.IsNeedToKnow() && lacksBackupKey) return NoKey;
                 if (before is not null)
                     return Refusal.At("procedures", "already-on", new($"{definition.Name.Vi} đã bật theo quyết định số {before.Number} ngày {before.Date:dd/MM/yyyy}.", $"{definition.Name.En} was switched on by decision {before.Number} of {before.Date:dd/MM/yyyy}."));
                 calls.Add(Switches.Setting(procedure, order));

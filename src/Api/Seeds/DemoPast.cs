@@ -43,13 +43,15 @@ internal sealed class DemoPast(IStore store, CaseClock clock, Settings settings,
     public DateOnly From => clock.FirstDay.AddDays(-Days) is var day && day > DemoTree.Founded ? day : DemoTree.Founded;
 
     /// <summary>Lives on from the day that was reached until the demo's first.</summary>
-    public async Task LiveAsync(CancellationToken cancel)
+    /// <param name="reached">hears of each day as it begins</param>
+    public async Task LiveAsync(Action<DateOnly> reached, CancellationToken cancel)
     {
         var first = clock.FirstDay;
         var begun = DateOnly.TryParseExact(await settings.GetAsync(Setting, cancel), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var last);
         store.Hurry(true);
         for (var day = begun ? last : From; day < first; day = day.AddDays(1))
         {
+            reached(day);
             // a day that was begun before is gone through again, after all that was done on it
             clock.LiveAt(Instant.StartOf(day) + (begun && day == last ? Evening : Morning));
             await settings.SetAsync(Setting, day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), cancel);

@@ -32,13 +32,20 @@ internal static class DemoSeeding
         if (lives)
         {
             Console.WriteLine("Đang dựng hồ sơ của những tháng trước … / The months before are being lived through …");
-            await past.LiveAsync(cancel);
+            await past.LiveAsync(day => ShowProgress(day, past.From, clock.FirstDay), cancel);
         }
         // a movable clock runs nothing by itself: what is due on the first day is done before the first visitor comes
         else if (clock.IsMovable)
         {
             await services.GetRequiredService<DueWork>().RunDueAsync(clock.Now, cancel);
         }
+    }
+
+    private static void ShowProgress(DateOnly day, DateOnly from, DateOnly until)
+    {
+        const int DaysBetweenLines = 10;
+        var done = day.DayNumber - from.DayNumber;
+        if (done % DaysBetweenLines == 0) Console.WriteLine($"  {day:dd/MM/yyyy}  {100 * done / (until.DayNumber - from.DayNumber),3} %");
     }
 
     private static async Task WriteRegisterAsync(BulkRegister register, bool full, CancellationToken cancel)

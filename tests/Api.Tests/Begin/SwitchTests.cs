@@ -44,6 +44,16 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
     }
 
     [Fact]
+    public async Task A_demo_needs_no_key_for_backups()
+    {
+        await using var demo = new AHost();
+        await demo.InitializeAsync();
+        var administrator = await demo.AdministratorAsync();
+        await administrator.PostAsJsonAsync("/api/begin/switches", new { procedures = new[] { Procedure }, number = "12-QĐ/TU", date = "2026-01-02" }).JsonAsync();
+        (await administrator.GetStringAsync("/api/procedures")).ShouldContain(Name);
+    }
+
+    [Fact]
     public async Task Its_stories_are_told_while_it_is_off_and_without_a_key_for_backups_it_stays_so()
     {
         await using var other = new AnOffice();
