@@ -1,6 +1,8 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
 
+const needPage = ['*/*.test.tsx', '{editor,elsa,procedures,test,words}/*.test.ts'];
+
 // The Api serves what is built as its own static files; the page itself is one of its Razor pages. Names are fixed: every file is asked for anew by its ETag.
 export default defineConfig({
   plugins: [react()],
@@ -9,5 +11,11 @@ export default defineConfig({
     outDir: '../Api/wwwroot/designer-app', emptyOutDir: true, cssCodeSplit: false, chunkSizeWarningLimit: 1500,
     rolldownOptions: { input: 'main.tsx', output: { entryFileNames: 'designer.js', chunkFileNames: '[name].js', assetFileNames: 'designer[extname]' } },
   },
-  test: { environment: 'jsdom', setupFiles: ['./test/setup.ts'] },
+  test: {
+    // jsdom takes a second to start, so only the files that need a page get one
+    projects: [
+      { extends: true, test: { name: 'page', include: needPage, environment: 'jsdom', setupFiles: ['./test/setup.ts'] } },
+      { extends: true, test: { name: 'model', include: ['**/*.test.ts'], exclude: [...needPage, '**/node_modules/**'], isolate: false } },
+    ],
+  },
 });

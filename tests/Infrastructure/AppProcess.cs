@@ -1,8 +1,11 @@
 namespace Procedures.Tests;
 
-/// <summary>The real program in a process of its own, on its own port and data folder: for browsers, and for tests that kill it.</summary>
+/// <summary>The real program in a process of its own, on its own port and data folder: for tests of its start, and those that kill it.</summary>
 public sealed class AppProcess : IAsyncDisposable
 {
+    /// <summary>A start takes a few seconds, and some more on cores that other tests use too.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
     private readonly ChildProcess _process;
     private readonly TemporaryFolder? _folder;
 
@@ -12,7 +15,7 @@ public sealed class AppProcess : IAsyncDisposable
     public IReadOnlyList<string> Output => _process.Lines;
     public bool HasEnded => _process.HasEnded;
 
-    /// <summary>Starts the program and waits until it is ready to work. Without a database in the settings it gets a new SQLite file.</summary>
+    /// <summary>Starts the program and waits until it is ready to work. Without a database in the settings it gets a prepared SQLite file.</summary>
     /// <param name="program">what dotnet runs; the built program when not told</param>
     public static async Task<AppProcess> StartAsync(IReadOnlyDictionary<string, string?>? settings = null, int? port = null, string ready = "/health/ready",
         IReadOnlyList<string>? program = null, IReadOnlyDictionary<string, string?>? environment = null)
@@ -24,7 +27,8 @@ public sealed class AppProcess : IAsyncDisposable
         if (!settings.Keys.Any(key => key.StartsWith("Database:", StringComparison.OrdinalIgnoreCase)))
         {
             folder = new TemporaryFolder();
-            arguments.Add($"--Database:Sqlite={folder.File("procedures.db")}");
+            settings = new Dictionary<string, string?>(settings) { ["Database:Sqlite"] = folder.File("procedures.db") };
+            await PreparedDatabases.FillAsync(settings);
         }
         arguments.AddRange(settings.Select(setting => $"--{setting.Key}={setting.Value}"));
         var app = new AppProcess(ChildProcess.StartGuarded("dotnet", arguments, Path.Combine(Repository.Root, "src", "Api"), environment), folder, url);
@@ -54,10 +58,12 @@ public sealed class AppProcess : IAsyncDisposable
     private async Task WaitAsync(string ready)
     {
         using var http = new HttpClient { BaseAddress = new Uri(Url) };
-        // months of a demo are lived through first, on cores that other tests use too
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(4));
-        while (true)
+        using var patience = new CancellationTokenSource(Patience);
+        for (var lines = 0; ;)
         {
+            // a demo that lives through its past says how far it is
+            if (Output.Count > lines) patience.CancelAfter(Patience);
+            lines = Output.Count;
             try
             {
                 using var answer = await http.GetAsync(new Uri(ready, UriKind.Relative), patience.Token);
@@ -69,7 +75,7 @@ public sealed class AppProcess : IAsyncDisposable
             }
             catch (OperationCanceledException)
             {
-                throw Failed("is not ready in time");
+                throw Failed("is neither ready nor says anything");
             }
             if (HasEnded) throw Failed("has ended");
             await Task.Delay(50);

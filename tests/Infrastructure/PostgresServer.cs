@@ -35,8 +35,6 @@ public sealed class PostgresServer : IAsyncDisposable
     public static void Restore(string file, string database) =>
         Run([Path.Combine(Programs(), "psql"), "--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--single-transaction", "--file", file, Address(database)]);
 
-    public Task BeAwayAsync(TimeSpan span) => BeAwayAsync(() => Task.Delay(span));
-
     /// <summary>Is gone for a while, with everybody's connections, and comes back where it was. Only for a server of one's own.</summary>
     public async Task BeAwayAsync(Func<Task> meanwhile)
     {
@@ -63,7 +61,7 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         string[] settings =
         [
-            "listen_addresses=127.0.0.1", $"port={port}", $"unix_socket_directories={folder.Path}", "max_connections=200", "log_min_messages=warning",
+            "listen_addresses=127.0.0.1", $"port={port}", $"unix_socket_directories={folder.Path}", "max_connections=400", "log_min_messages=warning",
             .. IsDurable ? Array.Empty<string>() : ["fsync=off", "synchronous_commit=off", "full_page_writes=off"],
         ];
         var command = AsPostgres("postgres", ["-D", folder.File("data"), .. settings.SelectMany(s => new[] { "-c", s })]);
@@ -144,7 +142,6 @@ public sealed class PostgresServer : IAsyncDisposable
 
         public async Task EndAsync()
         {
-            NpgsqlConnection.ClearAllPools();
             await Process.StopAsync();
             await Process.DisposeAsync();
         }

@@ -23,11 +23,13 @@ public class AnOffice : IAsyncLifetime
 
     public virtual async ValueTask InitializeAsync()
     {
+        var settings = new Dictionary<string, string?>(Settings);
+        settings.TryAdd("Database:Sqlite", folder.File("procedures.db"));
+        settings.TryAdd("Demo:Enabled", "false");
+        await PreparedDatabases.FillAsync(settings);
         factory = new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
         {
-            host.UseSetting("Database:Sqlite", folder.File("procedures.db"));
-            host.UseSetting("Demo:Enabled", "false");
-            foreach (var (name, value) in Settings) host.UseSetting(name, value);
+            foreach (var (name, value) in settings) host.UseSetting(name, value);
         });
         Anonymous = Client();
         await SeedAsync();
@@ -53,7 +55,6 @@ public class AnOffice : IAsyncLifetime
     public async ValueTask DisposeAsync()
     {
         await factory!.DisposeAsync();
-        Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools();
         folder.Dispose();
         GC.SuppressFinalize(this);
     }

@@ -51,7 +51,7 @@ public abstract class KilledLaunchTests
         var database = await DatabaseAsync();
         Act launch;
         Officials officials;
-        await using (var host = FaultHost.Start(database))
+        await using (var host = await FaultHost.StartAsync(database))
         {
             foreach (var procedure in published) await host.Get<DefinitionStore>().ImportAsync(procedure, publish: true);
             (officials, var open) = await OpeningAsync(host, campaign);
@@ -73,7 +73,7 @@ public abstract class KilledLaunchTests
         }
         await DieAsync(database, "update campaigns set state = 'running':1");
 
-        var last = FaultHost.Start(database);
+        var last = await FaultHost.StartAsync(database);
         await last.Get<Launching>().RunAsync();
         return last;
     }

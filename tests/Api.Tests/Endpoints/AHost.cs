@@ -22,12 +22,14 @@ public class AHost : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        var settings = new Dictionary<string, string?>(Settings);
+        settings.TryAdd("Database:Sqlite", folder.File("procedures.db"));
+        settings.TryAdd("Demo:Enabled", "true");
+        settings.TryAdd("Clock:Start", "2026-01-05T08:00");
+        await PreparedDatabases.FillAsync(settings);
         factory = new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
         {
-            host.UseSetting("Database:Sqlite", folder.File("procedures.db"));
-            host.UseSetting("Demo:Enabled", "true");
-            host.UseSetting("Clock:Start", "2026-01-05T08:00");
-            foreach (var (name, value) in Settings) host.UseSetting(name, value);
+            foreach (var (name, value) in settings) host.UseSetting(name, value);
         });
         Anonymous = factory.CreateClient(new WebApplicationFactoryClientOptions { AllowAutoRedirect = false });
         Accounts = [.. (await Anonymous.GetFromJsonAsync<JsonElement>("/api/demo/accounts")).GetProperty("items").EnumerateArray()];
@@ -37,7 +39,6 @@ public class AHost : IAsyncLifetime
     {
         Anonymous.Dispose();
         await factory!.DisposeAsync();
-        Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools();
         folder.Dispose();
         GC.SuppressFinalize(this);
     }

@@ -16,7 +16,7 @@ public sealed class DeadlineListTests(AHost host) : IClassFixture<AHost>
     {
         using var counted = new CountedCommands();
         using var folder = new TemporaryFolder();
-        await using var watched = FaultHost.Start(FaultHost.Sqlite(folder.File("procedures.db")), counted);
+        await using var watched = await FaultHost.StartAsync(FaultHost.Sqlite(folder.File("procedures.db")), counted);
         var queries = watched.Get<CaseQueries>();
         var directory = watched.Get<RegisterCache>().Current.Directory;
         var today = new DateOnly(2026, 1, 5);

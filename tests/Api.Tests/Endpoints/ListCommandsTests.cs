@@ -24,7 +24,7 @@ public sealed class ACountedHost : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Host = FaultHost.Start(FaultHost.Sqlite(folder.File("procedures.db")), Counted);
+        Host = await FaultHost.StartAsync(FaultHost.Sqlite(folder.File("procedures.db")), Counted);
         await Host.Get<DefinitionStore>().ImportAsync(Gifts, publish: true);
     }
 

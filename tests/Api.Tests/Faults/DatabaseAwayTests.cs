@@ -15,14 +15,14 @@ public sealed class DatabaseAwayTests
     {
         using var folder = new TemporaryFolder();
         var file = folder.File("procedures.db");
-        await RunAsync(FaultHost.Sqlite(file), async () =>
+        await RunAsync(FaultHost.Sqlite(file), async meanwhile =>
         {
             await using var other = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ConnectionString);
             await other.OpenAsync();
             await using var command = other.CreateCommand();
             command.CommandText = "begin exclusive";
             await command.ExecuteNonQueryAsync();
-            await Task.Delay(Away);
+            await meanwhile();
             command.CommandText = "rollback";
             await command.ExecuteNonQueryAsync();
         });
@@ -32,27 +32,33 @@ public sealed class DatabaseAwayTests
     public async Task A_PostgreSQL_that_is_stopped_and_started_is_worked_with_again()
     {
         await using var server = new PostgresServer { IsDurable = true };
-        await RunAsync(FaultHost.Postgres(await server.NewDatabaseAsync()), () => server.BeAwayAsync(Away));
+        await RunAsync(FaultHost.Postgres(await server.NewDatabaseAsync()), server.BeAwayAsync);
     }
 
-    private static async Task RunAsync(Dictionary<string, string?> database, Func<Task> beAwayAsync)
+    /// <param name="beAwayAsync">takes the database away, awaits what it is given, and brings the database back</param>
+    private static async Task RunAsync(Dictionary<string, string?> database, Func<Func<Task>, Task> beAwayAsync)
     {
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?>(database) { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-01-05T08:00" });
+        await using var app = await AppProcess.StartAsync(await FaultHost.PreparedAsync(database));
         using var http = new HttpClient { BaseAddress = new Uri(app.Url), Timeout = TimeSpan.FromSeconds(60) };
         var officials = new Officials(http);
         var accounts = await officials.AccountsAsync();
         var (secretary, cell) = (accounts[0].Text("userName"), accounts[0].GetProperty("organisation").GetProperty("id").GetInt32());
         await (await officials.SendAsync(Officials.Opening(secretary, "admission", cell, "Người xin vào Đảng 100"))).JsonAsync();
 
-        var away = beAwayAsync();
-        await Task.Delay(500);
+        var gone = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var away = beAwayAsync(() =>
+        {
+            gone.SetResult();
+            return Task.Delay(Away);
+        });
+        await await Task.WhenAny(gone.Task, away);
         var work = Enumerable.Range(1, People).Select(number => OpenAndAcceptAsync(officials, secretary, Officials.Opening(secretary, "admission", cell, $"Người xin vào Đảng {number:000}"))).ToArray();
         using (var ready = await http.GetAsync("/health/ready")) ((int)ready.StatusCode).ShouldBeOneOf(200, 503);
         await away;
         await Task.WhenAll(work);
         await app.KillAsync();
 
-        await using var after = FaultHost.Start(database);
+        await using var after = await FaultHost.StartAsync(database);
         await after.VerifyAsync("in the end");
         (await after.CountAsync("select count(*) from cases where procedure = 'admission'")).ShouldBe(People + 1);
         (await after.CountAsync("select count(*) from case_events e join cases c on c.id = e.case_id where c.procedure = 'admission'")).ShouldBe(People * 2 + 1, "each step once");

@@ -19,7 +19,7 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
         using var folder = new TemporaryFolder();
         var file = folder.File("procedures.db");
         var images = new ImageAtEveryCommand(file);
-        await using var host = FaultHost.Start(FaultHost.Sqlite(file), images);
+        await using var host = await FaultHost.StartAsync(FaultHost.Sqlite(file), images);
         var officials = new Officials(host.Http);
         var steps = await EveryKindOfStep.WalkAsync(() => officials, async act =>
         {
@@ -40,12 +40,12 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
         await host.VerifyAsync("in the end");
     }
 
-    [Fact, Trait("needs", "postgres")]
+    [Fact, Trait("needs", "postgres"), Trait("run", "all")]
     public async Task On_PostgreSQL_a_host_that_is_gone_at_any_command_leaves_the_case_before_or_after_the_step()
     {
         var database = FaultHost.Postgres(await server.NewDatabaseAsync());
         var (watch, restarts) = (new DeadFromCommand(), 0);
-        var host = FaultHost.Start(database, watch);
+        var host = await FaultHost.StartAsync(database, watch);
         var officials = new Officials(host.Http);
         try
         {
@@ -66,7 +66,7 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
                         return await answer.JsonAsync();
                     }
                     await host.DisposeAsync();
-                    host = FaultHost.Start(database, watch = new DeadFromCommand(), Later * ++restarts);
+                    host = await FaultHost.StartAsync(database, watch = new DeadFromCommand(), Later * ++restarts);
                     officials = officials.At(host.Http);
                     var when = $"{act.Step}, dead before command {n}";
                     await host.VerifyAsync(when);
@@ -86,7 +86,7 @@ public sealed class DeathAtEveryCommandTests(PostgresServer server, ITestOutputH
 
     private static async Task RestartAsync(Dictionary<string, string?> database, Officials people, Act act, string before, string after, string when)
     {
-        await using var host = FaultHost.Start(database, later: Later);
+        await using var host = await FaultHost.StartAsync(database, later: Later);
         await host.VerifyAsync(when);
         // the clock acts on many cases, each in a step of its own: some may be before and some after
         if (act.Kind != "Wait") (await host.CountsAsync()).ShouldBeOneOf([before, after], when);

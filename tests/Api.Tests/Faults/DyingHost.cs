@@ -1,4 +1,3 @@
-using Procedures.Api.Tests.Infrastructure;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
@@ -8,11 +7,11 @@ internal static class DyingHost
 {
     /// <param name="words">see <see cref="KillAtCommand.Words"/>: it dies by itself</param>
     /// <param name="answers">it works until then; else it is not waited for, and is never ready</param>
-    public static Task<AppProcess> StartAsync(IReadOnlyDictionary<string, string?> database, string? words = null, bool answers = false)
+    public static async Task<AppProcess> StartAsync(IReadOnlyDictionary<string, string?> database, string? words = null, bool answers = false)
     {
         string Beside(string file) => Path.Combine(AppContext.BaseDirectory, file);
-        return AppProcess.StartAsync(
-            new Dictionary<string, string?>(database) { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-01-05T08:00", ["Workflows"] = QuietProcedures.Folder }, ready: words is null || answers ? "/health/ready" : "/api/never",
+        return await AppProcess.StartAsync(
+            await FaultHost.PreparedAsync(database), ready: words is null || answers ? "/health/ready" : "/api/never",
             program: ["exec", "--depsfile", Beside("Procedures.Api.Tests.deps.json"), "--runtimeconfig", Beside("Procedures.Api.Tests.runtimeconfig.json"), Beside("Procedures.Api.dll")],
             environment: new Dictionary<string, string?> { ["ASPNETCORE_HOSTINGSTARTUPASSEMBLIES"] = "Procedures.Api.Tests", [KillAtCommand.Words] = words });
     }

@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Running;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;
 
@@ -30,12 +31,11 @@ internal sealed class FaultHost : IAsyncDisposable
     public static Dictionary<string, string?> Postgres(string connection) => new() { ["Database:Postgres"] = connection };
 
     /// <param name="later">how much later than really the host starts: what a dead host had in hand may be taken again by then</param>
-    public static FaultHost Start(IReadOnlyDictionary<string, string?> settings, ICommandWatch? watch = null, TimeSpan later = default) =>
-        new(new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
+    public static async Task<FaultHost> StartAsync(IReadOnlyDictionary<string, string?> database, ICommandWatch? watch = null, TimeSpan later = default)
+    {
+        var settings = await PreparedAsync(database);
+        return new(new WebApplicationFactory<Program>().WithWebHostBuilder(host =>
         {
-            host.UseSetting("Demo:Enabled", "true");
-            host.UseSetting("Clock:Start", "2026-01-05T08:00");
-            host.UseSetting("Workflows", QuietProcedures.Folder);
             foreach (var (name, value) in settings) host.UseSetting(name, value);
             host.ConfigureTestServices(services =>
             {
@@ -43,6 +43,18 @@ internal sealed class FaultHost : IAsyncDisposable
                 services.AddSingleton<TimeProvider>(new LaterTime(later));
             });
         }));
+    }
+
+    /// <summary>The settings of a demo on this database, which is filled if it is new.</summary>
+    public static async Task<Dictionary<string, string?>> PreparedAsync(IReadOnlyDictionary<string, string?> database)
+    {
+        var settings = new Dictionary<string, string?>(database);
+        settings.TryAdd("Demo:Enabled", "true");
+        settings.TryAdd("Clock:Start", "2026-01-05T08:00");
+        settings.TryAdd("Workflows", QuietProcedures.Folder);
+        await PreparedDatabases.FillAsync(settings);
+        return settings;
+    }
 
     /// <summary>Replays everything; every table must be what the entries say.</summary>
     public async Task VerifyAsync(string when)

@@ -9,9 +9,16 @@ namespace Procedures.Api.Tests.Faults;
 /// <summary>Whole programs killed by SIGKILL: around the commit of every kind of step, and in the middle of a thousand steps at once.</summary>
 public sealed class KilledHostTests(ITestOutputHelper output)
 {
+    /// <summary>A decision writes the most in one commit: a paper, a change of the register and a notice.</summary>
     [Fact]
-    public async Task A_program_killed_at_the_commit_has_done_nothing_and_one_killed_right_after_it_has_done_it_once()
+    public Task A_program_killed_at_the_commit_has_done_nothing_and_one_killed_right_after_it_has_done_it_once() => KillAsync(act => act.Step == "decision");
+
+    [Fact, Trait("run", "all")]
+    public Task The_same_holds_at_every_other_kind_of_step() => KillAsync(act => act.Step != "decision");
+
+    private async Task KillAsync(Func<Act, bool> isFatal)
     {
+        var deaths = 0;
         using var folder = new TemporaryFolder();
         var database = FaultHost.Sqlite(folder.File("procedures.db"));
         AppProcess? app = await DyingHost.StartAsync(database);
@@ -21,6 +28,8 @@ public sealed class KilledHostTests(ITestOutputHelper output)
         {
             await EveryKindOfStep.WalkAsync(() => officials, async act =>
             {
+                if (!isFatal(act)) return await (await officials.SendAsync(act)).JsonAsync();
+                deaths++;
                 // opening a case takes the applicant's number first, in a commit of its own
                 var before = await CountsAsync(database["Database:Sqlite"]!);
                 string? after = null;
@@ -42,6 +51,7 @@ public sealed class KilledHostTests(ITestOutputHelper output)
                 output.WriteLine($"{act.Kind} {act.Step}");
                 return answer;
             }, throughTime: false);
+            deaths.ShouldBeGreaterThan(0);
         }
         finally
         {
@@ -59,7 +69,7 @@ public sealed class KilledHostTests(ITestOutputHelper output)
 
     private static async Task<string> CountsAsync(Dictionary<string, string?> database, string when)
     {
-        await using var host = FaultHost.Start(database);
+        await using var host = await FaultHost.StartAsync(database);
         await host.VerifyAsync(when);
         return await host.CountsAsync();
     }

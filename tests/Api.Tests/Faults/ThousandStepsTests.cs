@@ -41,7 +41,7 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
                 await app.DisposeAsync();
                 run.Answered.ShouldBeLessThan(Cases * StepsOfACase, "the program should die in the middle");
                 output.WriteLine($"killed after {run.Answered} answers");
-                await using (var host = FaultHost.Start(database))
+                await using (var host = await FaultHost.StartAsync(database))
                 {
                     await host.VerifyAsync($"killed after {run.Answered} answers");
                     (await host.CountAsync("select count(*) from case_events")).ShouldBeGreaterThanOrEqualTo(run.Answered, "what was answered is there");
@@ -60,7 +60,7 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
 
         mailServer.Mails.ShouldContain(mail => mail.Text.Contains($"Báo tin: {Cases}", StringComparison.Ordinal), "the next morning's mail tells the notices");
         mailServer.Mails.Select(mail => mail.MessageId).ShouldBeUnique();
-        await using var after = FaultHost.Start(database);
+        await using var after = await FaultHost.StartAsync(database);
         await after.VerifyAsync("in the end");
         (await after.CountAsync("select count(*) from outbox where kind = 'notice' and state = 'gathered'")).ShouldBe(Cases, "one notice for each case, told once");
         (await after.CountAsync("select count(*) from cases where procedure = 'leave'")).ShouldBe(Cases);
@@ -74,7 +74,7 @@ public sealed class ThousandStepsTests(PostgresServer server, ITestOutputHelper 
 
     private static async Task<People> PrepareAsync(Dictionary<string, string?> database)
     {
-        await using var host = FaultHost.Start(database);
+        await using var host = await FaultHost.StartAsync(database);
         await host.Get<DefinitionStore>().ImportAsync(LeaveProcedure.Json, publish: true);
         var accounts = await new Officials(host.Http).AccountsAsync();
         string Of(string role, int organisation) => accounts.First(one => one.Text("role") == role && one.GetProperty("organisation").GetProperty("id").GetInt32() == organisation).Text("userName");

@@ -35,6 +35,7 @@ public sealed class Installation : IAsyncDisposable
     /// <param name="today">the day of the case clock, when the database is new</param>
     internal static async Task<Installation> StartAsync(Dictionary<string, string?> database, string today = "2026-12-17", ICommandWatch? watch = null)
     {
+        await PreparedDatabases.FillAsync(database);
         var configuration = new ConfigurationBuilder().AddInMemoryCollection(database)
             .AddInMemoryCollection(new Dictionary<string, string?> { ["Workflows"] = Path.Combine(Repository.Root, "workflows"), ["Clock:Start"] = $"{today}T08:00" }).Build();
         var services = new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(configuration).AddStorage(configuration).AddTimers(configuration).AddUsers(configuration).AddCases().AddWorkItems().AddOrganisations().AddImports(configuration).AddLists().AddRatings().AddFigures().AddForms();
@@ -121,11 +122,7 @@ public sealed class Installations : IDisposable
     public Task<Installation> WithMembersAsync() => CopyAsync(full);
     public Task<string> OrganisedFileAsync() => organised.Value;
 
-    public void Dispose()
-    {
-        Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools();
-        folder.Dispose();
-    }
+    public void Dispose() => folder.Dispose();
 
     private async Task<string> MakeAsync(string name, Lazy<Task<string>>? from, Func<Installation, Task> fill)
     {

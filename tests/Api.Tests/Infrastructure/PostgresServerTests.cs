@@ -20,14 +20,13 @@ public sealed class PostgresServerTests(PostgresServer postgres)
     {
         var template = await postgres.NewDatabaseAsync();
         await ExecuteAsync(template, "create table dossiers (code text); insert into dossiers values ('1-KNĐ')");
-        NpgsqlConnection.ClearAllPools(); // a template must be free of connections
         var copy = await postgres.NewDatabaseAsync(new NpgsqlConnectionStringBuilder(template).Database);
         (await ExecuteAsync(copy, "select code from dossiers")).ShouldBe("1-KNĐ");
     }
 
     private static async Task<object?> ExecuteAsync(string database, string sql)
     {
-        await using var connection = new NpgsqlConnection(database);
+        await using var connection = new NpgsqlConnection(database + ";Pooling=false"); // a template must be free of connections
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand(sql, connection);
         return await command.ExecuteScalarAsync();

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Formats;
+using Procedures.Api.Tests.Infrastructure;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Operation;
@@ -83,9 +84,8 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         new FileInfo(office.Value + "-wal").Length.ShouldBeGreaterThan(0);
         var target = new Database("Database:Sqlite", folder.File("again/procedures.db"));
         (await RunAsync("restore", office.Value, target.Argument)).ShouldSay(0, "everything agrees");
-        await using var again = await StartAsync(target);
-        using var reading = again.Client();
-        await WorksAsync(new Officials(reading, tokens), user, @case);
+        await using var again = await RestartAsync(target);
+        await WorksAsync(new Officials(again.Http, tokens), user, @case);
     }
 
     [Fact]
@@ -148,7 +148,7 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
                     Interlocked.Increment(ref steps);
                 }
             }).ToArray();
-            (await RunAsync("backup", backup, office.Argument)).ShouldSay(0, "Backed up");
+            (await RunBesideAsync("backup", backup, office.Argument)).ShouldSay(0, "Backed up");
             await enough.CancelAsync();
             await Task.WhenAll(work);
             steps.ShouldBeGreaterThan(People);
@@ -158,10 +158,9 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         foreach (var target in targets)
         {
             (await RunAsync("restore", backup, target.Argument)).ShouldSay(0, "everything agrees");
-            await using var app = await StartAsync(target);
-            using var http = app.Client();
+            await using var restored = await RestartAsync(target);
             // whoever was signed in still is
-            var officials = new Officials(http, new(tokens));
+            var officials = new Officials(restored.Http, new(tokens));
             (await HistoryAsync(officials, user, @case)).ShouldBe(before);
             await WorksAsync(officials, user, @case);
         }
@@ -169,9 +168,8 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
 
     private static async Task WorksAsync(Database database)
     {
-        await using var app = await StartAsync(database);
-        using var http = app.Client();
-        var officials = new Officials(http);
+        await using var host = await RestartAsync(database);
+        var officials = new Officials(host.Http);
         var account = (await officials.AccountsAsync())[0];
         var opened = await (await officials.SendAsync(Officials.Opening(account.Text("userName"), "admission", account.GetProperty("organisation").GetProperty("id").GetInt32(), "Người xin vào Đảng 999"))).JsonAsync();
         await WorksAsync(officials, account.Text("userName"), opened.Text("id"));
@@ -181,8 +179,16 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
 
     private static async Task<string> HistoryAsync(Officials officials, string user, string @case) => (await officials.GetAsync(user, $"/api/cases/{@case}/history")).GetRawText();
 
-    private static Task<AppProcess> StartAsync(Database database) =>
-        AppProcess.StartAsync(new Dictionary<string, string?> { [database.Setting] = database.Value, ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-01-05T08:00" });
+    private static async Task<AppProcess> StartAsync(Database database)
+    {
+        var settings = new Dictionary<string, string?> { [database.Setting] = database.Value, ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-01-05T08:00" };
+        await PreparedDatabases.FillAsync(settings);
+        return await AppProcess.StartAsync(settings);
+    }
+
+    /// <summary>A host that nobody kills needs no process of its own.</summary>
+    private static Task<FaultHost> RestartAsync(Database database) =>
+        FaultHost.StartAsync(new Dictionary<string, string?> { [database.Setting] = database.Value, ["Workflows"] = Path.Combine(Repository.Root, "workflows") });
 
     private async Task<Database> PostgresAsync() => new("Database:Postgres", await postgres.NewDatabaseAsync());
 
@@ -193,7 +199,14 @@ public sealed class BackupTests(PostgresServer postgres) : IDisposable
         return folder.File("kept/backup.db");
     }
 
-    private async Task<Answer> RunAsync(params string[] line)
+    private static async Task<Answer> RunAsync(params string[] line)
+    {
+        var (code, said) = await InProcess.RunAsync(line);
+        return new(code, said);
+    }
+
+    /// <summary>In a process of its own, beside a host that works.</summary>
+    private async Task<Answer> RunBesideAsync(params string[] line)
     {
         await using var program = ChildProcess.StartGuarded("dotnet", [AppProcess.Program, .. line], folder.Path);
         await program.EndAsync();

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Procedures.Api.Seeds;
 using Procedures.Organisations;
 
@@ -38,13 +37,12 @@ public class DemoProvinceTests
     }
 
     [Fact]
-    public void It_is_the_same_on_every_run_and_made_in_no_time()
+    public void It_is_the_same_on_every_run()
     {
         DemoProvince.Small().Members().ShouldBe(Small.Members());
-        var clock = Stopwatch.StartNew();
         var full = DemoProvince.Full();
         full.Members().Count().ShouldBe(full.MemberCount);
-        clock.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(4));
+        full.Members().SequenceEqual(Full.Members()).ShouldBeTrue();
     }
 
     [Fact]

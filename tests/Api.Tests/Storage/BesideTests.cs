@@ -91,7 +91,7 @@ public sealed class BesideTests(AHost host) : IClassFixture<AHost>
     {
         using var folder = new TemporaryFolder();
         var images = new ImageAtEveryCommand(folder.File("procedures.db"));
-        await using var dying = FaultHost.Start(FaultHost.Sqlite(folder.File("procedures.db")), images);
+        await using var dying = await FaultHost.StartAsync(FaultHost.Sqlite(folder.File("procedures.db")), images);
         await dying.Get<DefinitionStore>().ImportAsync(Alike, publish: true);
         var officials = new Officials(dying.Http);
         var account = (await officials.AccountsAsync())[0];

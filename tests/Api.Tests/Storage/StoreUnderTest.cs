@@ -45,7 +45,9 @@ public abstract class StoreUnderTest : IAsyncLifetime
     /// <summary>Another host on the same database.</summary>
     public async Task<ServiceProvider> StartAsync()
     {
-        var provider = Provider(await SettingsAsync());
+        var settings = await SettingsAsync();
+        await PreparedDatabases.FillAsync(settings);
+        var provider = Provider(settings);
         await provider.PrepareStorageAsync();
         return provider;
     }

@@ -50,13 +50,15 @@ internal sealed class TimersHost : IAsyncDisposable
     {
         var folder = new TemporaryFolder();
         var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
-        builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>(smtp ?? new Dictionary<string, string?>())
+        var settings = new Dictionary<string, string?>(smtp ?? new Dictionary<string, string?>())
         {
             ["Database:Sqlite"] = sqlite ?? folder.File("procedures.db"),
             ["Database:Postgres"] = postgres,
             ["Clock:Start"] = clock,
             ["Public:Url"] = "https://quytrinh.example/",
-        });
+        };
+        await PreparedDatabases.FillAsync(settings);
+        builder.Configuration.AddInMemoryCollection(settings);
         var time = new ManualTime(new DateTimeOffset(2026, 11, 22, 8, 0, 0, TimeSpan.FromHours(7)));
         if (clock is not null) builder.Services.AddSingleton<TimeProvider>(time);
         if (watch is not null) builder.Services.AddSingleton(watch);

@@ -13,7 +13,7 @@ public sealed class MouseJourney(Browser browser, DemoApp shared)
     private const string OrganisationOfficer = "tochuc.trungtam";
     private const float Across = 282, Down = 88;
 
-    [Fact]
+    [Fact, Trait("run", "all")]
     public async Task Every_kind_of_step_is_drawn_with_the_mouse_published_and_a_case_begins()
     {
         var url = await shared.UrlAsync();

@@ -70,8 +70,8 @@ public sealed class Browser : IAsyncDisposable
     {
         Assertions.SetDefaultExpectTimeout(Patience);
         var playwright = await Playwright.CreateAsync();
-        var chromium = Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium";
-        if (!File.Exists(chromium)) throw new InvalidOperationException("The journeys need Chromium: install the package 'chromium', or set CHROMIUM to a browser's path.");
+        var chromium = Environment.GetEnvironmentVariable("CHROMIUM") ?? "/usr/bin/chromium-headless-shell";
+        if (!File.Exists(chromium)) throw new InvalidOperationException("The journeys need Chromium: install the package 'chromium-headless-shell', or set CHROMIUM to a browser's path.");
         return (playwright, await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Headless = true, Args = Flags }));
     }
 }

@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Microsoft.Playwright;
 using Procedures.Tests;
@@ -8,7 +8,7 @@ namespace Procedures.Journeys;
 /// <summary>What every page is held to, and its picture for the documentation.</summary>
 internal static class PageChecks
 {
-    private static readonly string Axe = Path.Combine(Repository.Peers, "node_modules", "axe-core", "axe.min.js");
+    private static readonly string Axe = File.ReadAllText(Path.Combine(Repository.Peers, "node_modules", "axe-core", "axe.min.js"));
 
     /// <summary>What a page is built of, without its words and numbers: rows of a list that are alike count once.</summary>
     private const string Build = """
@@ -38,22 +38,37 @@ internal static class PageChecks
         }
         """;
 
-    private static readonly ConcurrentDictionary<(string Build, int? Width), bool> Accessible = [];
+    /// <summary>What each browser tab has passed. No test relies on what another has checked.</summary>
+    private static readonly ConditionalWeakTable<IPage, HashSet<(string Build, int? Width)>> Accessible = [];
 
-    /// <summary>No violation of WCAG 2.2 A and AA, as axe-core finds them; looked for once in pages that are built alike. The page needs no script of its own, but the browser has to run scripts.</summary>
+    /// <summary>The page is accessible and fits, on a phone and at a desk. It is left at the width that it had.</summary>
+    public static async Task ShouldSuitBothWidthsAsync(this IPage page)
+    {
+        await page.LoadedAsync();
+        var own = page.ViewportSize!;
+        await page.ShouldFitItsWidthAsync();
+        await page.ShouldBeAccessibleAsync();
+        await page.SetViewportSizeAsync(own.Width == Widths.Phone ? Widths.Desk : Widths.Phone, own.Height);
+        await page.ShouldFitItsWidthAsync();
+        await page.ShouldBeAccessibleAsync();
+        await page.SetViewportSizeAsync(own.Width, own.Height);
+    }
+
+    /// <summary>No violation of WCAG 2.2 A and AA, as axe-core finds them; a tab looks once in pages that are built alike. The page needs no script of its own, but the browser has to run scripts.</summary>
     public static async Task ShouldBeAccessibleAsync(this IPage page)
     {
         var seen = (await page.EvaluateAsync<string>(Build), page.ViewportSize?.Width);
-        if (Accessible.ContainsKey(seen)) return;
+        var passed = Accessible.GetOrCreateValue(page);
+        if (passed.Contains(seen)) return;
         // evaluated, not added as a script: the page's content security policy stays as it is
-        await page.EvaluateAsync(await File.ReadAllTextAsync(Axe));
+        if (await page.EvaluateAsync<bool>("() => window.axe === undefined")) await page.EvaluateAsync(Axe);
         var found = await page.EvaluateAsync<JsonElement>("""
-            async () => (await axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }))
+            async () => (await axe.run(document, { resultTypes: ['violations'], runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }))
                 .violations.map(v => `${v.id}: ${v.help}\n${v.nodes.map(n => '    ' + n.html).join('\n')}`)
             """);
         found.EnumerateArray().Select(v => v.GetString()).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
         (await page.EvaluateAsync<string[]>(Unreadable)).ShouldBeEmpty($"{page.Url} at {page.ViewportSize?.Width} px");
-        Accessible[seen] = true;
+        passed.Add(seen);
     }
 
     /// <summary>Fields for words or numbers in which nobody could read what he types.</summary>

@@ -8,9 +8,7 @@ public sealed class AbsenceJourney(Browser browser)
 {
     private const string Substitute = "phobithu.thon1";
 
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_secretary_notes_an_absence_and_his_substitute_does_the_work_in_his_place(int width)
     {
         await using var demo = await DemoApp.StartAsync();
@@ -55,9 +53,7 @@ public sealed class AbsenceJourney(Browser browser)
         await Assertions.Expect(page.GetByText("Người xin vào Đảng 802").First).ToBeVisibleAsync();
     }
 
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task An_administrator_gives_an_account_and_a_post_and_the_new_user_chooses_a_password(int width)
     {
         await using var demo = await DemoApp.StartAsync();
@@ -131,7 +127,6 @@ public sealed class AbsenceJourney(Browser browser)
     private static async Task CheckAsync(IPage page)
     {
         await page.LoadedAsync();
-        await page.ShouldFitItsWidthAsync();
-        await page.ShouldBeAccessibleAsync();
+        await page.ShouldSuitBothWidthsAsync();
     }
 }

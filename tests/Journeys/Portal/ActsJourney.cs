@@ -7,18 +7,15 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class ActsJourney(Browser browser, DemoApp app)
 {
-    public static TheoryData<int> Widths => [1280, 360];
-
     private static async Task LookAsync(IPage page)
     {
         await page.LoadedAsync();
-        await page.ShouldFitItsWidthAsync();
-        await page.ShouldBeAccessibleAsync();
+        await page.ShouldSuitBothWidthsAsync();
     }
 
     private async Task<Official> SecretaryAsync(int width) => await (await Official.AtAsync(browser, await app.UrlAsync(), width)).SignInAsync(Accounts.CellSecretary);
 
-    [Theory, MemberData(nameof(Widths))]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_scan_is_uploaded_and_a_step_that_parked_is_repaired_by_an_administrator(int width)
     {
         var (demo, folder) = await ScanProcedure.StartAsync();
@@ -93,7 +90,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Không có hồ sơ nào có lỗi");
     }
 
-    [Theory, MemberData(nameof(Widths))]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task What_was_sent_is_taken_back_and_stands_in_the_form_again(int width)
     {
         var official = await SecretaryAsync(width);
@@ -116,7 +113,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Lấy lại việc vừa gửi" })).ToHaveCountAsync(0);
     }
 
-    [Theory, MemberData(nameof(Widths))]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_case_is_suspended_and_goes_on_with_the_days_it_had_left(int width)
     {
         var official = await SecretaryAsync(width);
@@ -145,7 +142,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await official.DoAsync(await official.ItemAsync(id));
     }
 
-    [Theory, MemberData(nameof(Widths))]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_paper_is_previewed_before_it_is_issued_and_a_running_deadline_extended_once(int width)
     {
         var official = await SecretaryAsync(width);
@@ -192,7 +189,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByRole(AriaRole.Link, new() { Name = "Gia hạn:" })).ToHaveCountAsync(0);
     }
 
-    [Theory, MemberData(nameof(Widths))]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_withdrawal_asks_what_was_drawn_for_it_shows_it_once_more_and_can_be_changed_before(int width)
     {
         var official = await SecretaryAsync(width);
@@ -219,7 +216,7 @@ public sealed class ActsJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.Locator("main")).ToContainTextAsync("Theo đơn <b>đề nghị</b>");
     }
 
-    [Theory, MemberData(nameof(Widths))]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_recognition_moves_with_its_member_and_asks_the_receiving_cell_for_a_helper(int width)
     {
         // each width takes the member of its own cell along

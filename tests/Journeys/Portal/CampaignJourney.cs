@@ -9,9 +9,7 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class CampaignJourney(Browser browser)
 {
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task An_officer_launches_a_campaign_and_reminds_the_units_that_are_late(int width)
     {
         var (demo, folder) = await DemoApp.StartWithAsync((CampaignProcedures.Campaign, CampaignProcedures.CampaignJson()), (CampaignProcedures.Congress, CampaignProcedures.CongressJson()));
@@ -89,8 +87,7 @@ public sealed class CampaignJourney(Browser browser)
     private static async Task CheckAsync(IPage page, string? picture, int width)
     {
         await page.LoadedAsync();
-        await page.ShouldFitItsWidthAsync();
-        await page.ShouldBeAccessibleAsync();
+        await page.ShouldSuitBothWidthsAsync();
         if (picture is not null && width == 1280) await page.PictureAsync(picture);
     }
 }

@@ -16,9 +16,7 @@ public sealed class CellMonthJourney(Browser browser, ITestOutputHelper log)
     private const int MostMinutes = 10, MostTaps = 40;
     private static readonly string[] Absent = ["Mẫu 0013", "Mẫu 0014"];
 
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_month_of_a_cell_secretary_takes_less_than_ten_minutes(int width)
     {
         await using var demo = await DemoApp.StartAsync();

@@ -17,9 +17,7 @@ public sealed class CommuneDayJourney(Browser browser, ITestOutputHelper log)
     private static readonly (string Secretary, int Cell, string Words)[] Proposals =
         [(Accounts.CellSecretary, Accounts.MainCell, "Làm cầu qua suối Ia Mơ"), ("bithu.phanxuong1", 15, "Mở lớp mầm non trong khu công nhân"), ("bithu.thon6", 17, "Lắp đèn đường thôn 6")];
 
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task An_officer_of_sixty_cells_settles_his_day_in_a_quarter_of_an_hour(int width)
     {
         var (demo, files) = await DemoApp.StartOnAsync("2026-09-07", (CampaignProcedures.Campaign, CampaignProcedures.CampaignJson()), (CampaignProcedures.Congress, CampaignProcedures.CongressJson()));

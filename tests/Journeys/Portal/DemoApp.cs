@@ -7,18 +7,18 @@ namespace Procedures.Journeys.Portal;
 /// <summary>The demo, started once for all journeys that do not move its clock. It starts with the first page.</summary>
 public sealed class DemoApp : IAsyncDisposable
 {
-    private readonly Lazy<Task<AppProcess>> _running = new(StartAsync);
+    private readonly Lazy<Task<AppHost>> _running = new(StartAsync);
 
     public async Task<string> UrlAsync() => (await _running.Value).Url;
 
     /// <summary>A demo of one's own, for who moves the clock.</summary>
-    public static Task<AppProcess> StartAsync() => AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
+    public static Task<AppHost> StartAsync() => AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true" });
 
     /// <summary>A demo with the shipped procedures and some more, on a folder that goes away with the returned owner.</summary>
-    public static Task<(AppProcess App, TemporaryFolder Folder)> StartWithAsync(params (string Name, string Json)[] procedures) => StartOnAsync(null, procedures);
+    public static Task<(AppHost App, TemporaryFolder Folder)> StartWithAsync(params (string Name, string Json)[] procedures) => StartOnAsync(null, procedures);
 
     /// <summary>The same on another first day than the demo's own.</summary>
-    public static async Task<(AppProcess App, TemporaryFolder Folder)> StartOnAsync(string? day, params (string Name, string Json)[] procedures)
+    public static async Task<(AppHost App, TemporaryFolder Folder)> StartOnAsync(string? day, params (string Name, string Json)[] procedures)
     {
         var folder = new TemporaryFolder();
         var shipped = Path.Combine(Repository.Root, "workflows");
@@ -35,7 +35,7 @@ public sealed class DemoApp : IAsyncDisposable
         }
         var settings = new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path };
         if (day is not null) settings["Clock:Start"] = $"{day}T08:00";
-        return (await AppProcess.StartAsync(settings), folder);
+        return (await AppHost.StartAsync(settings), folder);
     }
 
     public async ValueTask DisposeAsync()

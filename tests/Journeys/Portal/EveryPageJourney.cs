@@ -6,9 +6,7 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class EveryPageJourney(Browser browser, DemoApp app)
 {
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task Every_page_is_accessible_and_fits(int width)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
@@ -68,8 +66,7 @@ public sealed class EveryPageJourney(Browser browser, DemoApp app)
     private static async Task CheckAsync(IPage page, string? picture, int width)
     {
         await page.LoadedAsync();
-        await page.ShouldFitItsWidthAsync();
-        await page.ShouldBeAccessibleAsync();
+        await page.ShouldSuitBothWidthsAsync();
         if (picture is not null && width == 1280) await page.PictureAsync(picture);
     }
 }

@@ -16,16 +16,14 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 {
     private const string Own = "mot cau de nho cua toi ", Applicant = "Người xin vào Đảng 001";
 
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task An_office_starts_and_certifies_its_first_CV_the_same_morning(int width)
     {
         var begun = Stopwatch.StartNew();
         using var folder = new TemporaryFolder();
         var database = new Dictionary<string, string?> { ["Database:Sqlite"] = folder.File("office.db") };
         var once = await CreateAdministratorAsync(database);
-        await using var app = await AppProcess.StartAsync(database);
+        await using var app = await AppHost.StartAsync(database);
         var page = await browser.NewPageAsync(app.Url, width);
         var clicks = 0;
 
@@ -82,8 +80,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
 
         async Task LookAsync(string name)
         {
-            await page.ShouldBeAccessibleAsync();
-            await page.ShouldFitItsWidthAsync();
+            await page.ShouldSuitBothWidthsAsync();
             if (name is "begin" or "slips" or "certify") await page.PictureAsync($"first-day-{name}-{width}", width);
         }
 
@@ -108,7 +105,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
         {
             await page.GotoAsync("/administration/begin");
             await ClickAsync(page.Locator("main").GetByRole(AriaRole.Link, new() { Name = line, Exact = true }));
-            await page.ShouldBeAccessibleAsync();
+            await page.ShouldSuitBothWidthsAsync();
             await page.SetInputFilesAsync("#f-file", Path.Combine(Repository.Root, "tests", "Samples", file));
             await ClickAsync(page.GetByRole(AriaRole.Button, new() { Name = "Xem trước" }));
             // the page looks again by itself until the file is read
@@ -175,8 +172,7 @@ public sealed class FirstDayJourney(Browser browser, ITestOutputHelper output)
     /// <summary>The command of the server, which says the one-time password once.</summary>
     private static async Task<string> CreateAdministratorAsync(Dictionary<string, string?> database)
     {
-        var program = Path.Combine(Repository.Root, "src", "Api", "bin", Repository.Configuration, "net10.0", "Procedures.Api.dll");
-        await using var process = ChildProcess.StartGuarded("dotnet", ["exec", program, "create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình", .. database.Select(one => $"--{one.Key}={one.Value}")], Path.Combine(Repository.Root, "src", "Api"));
+        await using var process = ChildProcess.StartGuarded("dotnet", ["exec", AppProcess.Program, "create-administrator", "--user-name", "quantri", "--name", "Trần Thị Bình", .. database.Select(one => $"--{one.Key}={one.Value}")], Path.Combine(Repository.Root, "src", "Api"));
         return (await process.LinesAsync(line => line.Contains("one-time password", StringComparison.Ordinal)))[0].Split(' ')[^1];
     }
 }

@@ -7,7 +7,7 @@ namespace Procedures.Journeys.Portal;
 public sealed class FormsJourney(Browser browser, DemoApp app)
 {
     [Theory]
-    [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01")]
+    [InlineData(1280, "Đảng bộ khu Trung tâm xã Mẫu 01", Traits = ["run", "all"])]
     [InlineData(360, "Đảng bộ Công ty Chè Mẫu 01")]
     public async Task An_officer_writes_down_what_nobody_knows_and_locks_the_figures(int width, string unit)
     {
@@ -27,7 +27,6 @@ public sealed class FormsJourney(Browser browser, DemoApp app)
 
         await official.PressAsync("Chốt số liệu");
         await Assertions.Expect(page.GetByText("Đã chốt lúc").First).ToBeVisibleAsync();
-        await page.ShouldFitItsWidthAsync();
-        await page.ShouldBeAccessibleAsync();
+        await page.ShouldSuitBothWidthsAsync();
     }
 }

@@ -18,7 +18,7 @@ public sealed partial class GuideJourney(Browser browser)
     [Fact]
     public async Task Each_guide_names_what_its_reader_finds_and_prints_on_two_pages()
     {
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" });
+        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Demo:LivedIn"] = "true" });
         var official = await Official.AtAsync(browser, app.Url, width: 1000);
         var page = official.Page;
 

@@ -6,9 +6,7 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class ListJourney(Browser browser, DemoApp app)
 {
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_secretary_takes_the_members_whom_he_has_found_and_an_administrator_reads_it_in_the_protocol(int width)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);

@@ -6,9 +6,7 @@ namespace Procedures.Journeys.Portal;
 [Trait("needs", "browser")]
 public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
 {
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_paper_from_elsewhere_leaves_a_gap_that_is_closed_with_a_word(int width)
     {
         var official = await Official.AtAsync(browser, await app.UrlAsync(), width);
@@ -28,7 +26,6 @@ public sealed class PaperRegisterJourney(Browser browser, DemoApp app)
         await Assertions.Expect(page.GetByLabel("Đã dùng trước khi có chương trình")).ToBeCheckedAsync();
         await official.PressAsync("Ghi vào sổ");
         await Assertions.Expect(page.GetByText("Chưa rõ:")).ToBeHiddenAsync();
-        await page.ShouldFitItsWidthAsync();
-        await page.ShouldBeAccessibleAsync();
+        await page.ShouldSuitBothWidthsAsync();
     }
 }

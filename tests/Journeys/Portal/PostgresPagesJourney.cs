@@ -21,12 +21,12 @@ public sealed class PostgresPagesJourney(Browser browser, PostgresPagesJourney.D
     public sealed class Demo : IAsyncLifetime
     {
         private readonly PostgresServer _server = new();
-        private AppProcess? _app;
+        private AppHost? _app;
 
         public string Url => _app!.Url;
 
         public async ValueTask InitializeAsync() =>
-            _app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Database:Postgres"] = await _server.NewDatabaseAsync() });
+            _app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Database:Postgres"] = await _server.NewDatabaseAsync() });
 
         public async ValueTask DisposeAsync()
         {

@@ -13,7 +13,7 @@ public sealed class ProviderJourney(Browser browser)
     {
         var port = Repository.FreePort();
         await using var provider = await OidcPeer.StartAsync($"http://127.0.0.1:{port}/sign-in/callback");
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?>(provider.Settings) { ["Demo:Enabled"] = "true" }, port);
+        await using var app = await AppHost.StartAsync(new Dictionary<string, string?>(provider.Settings) { ["Demo:Enabled"] = "true" }, port);
         var page = await browser.NewPageAsync(app.Url);
 
         // for the first time: who is that here?

@@ -12,14 +12,12 @@ public sealed class RatingSheetJourney(Browser browser)
 {
     private static readonly string[] Names = ["Vũ Thị An", "Vũ Thị Bình", "Vũ Thị Chi", "Vũ Thị Dung", "Vũ Thị Giang"];
 
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_cell_is_rated_on_one_sheet_and_decided_on_one_list(int width)
     {
         using var folder = new TemporaryFolder();
         await SmallRating.AddToAsync(folder);
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path });
+        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Workflows"] = folder.Path });
         using var onlooker = new Onlooker(app.Url);
         foreach (var name in Names) await onlooker.StartAsync(SmallRating.Id, name);
         var official = await (await Official.AtAsync(browser, app.Url, width)).SignInAsync(Accounts.CellSecretary);
@@ -121,7 +119,6 @@ public sealed class RatingSheetJourney(Browser browser)
 
     private static async Task CheckAsync(IPage page)
     {
-        await page.ShouldBeAccessibleAsync();
-        await page.ShouldFitItsWidthAsync();
+        await page.ShouldSuitBothWidthsAsync();
     }
 }

@@ -19,12 +19,10 @@ public sealed class RatingYearJourney(Browser browser)
 
     private IPage Page => official.Page;
 
-    [Theory]
-    [InlineData(1280)]
-    [InlineData(360)]
+    [Theory, MemberData(nameof(Widths.Walked), MemberType = typeof(Widths))]
     public async Task A_cell_of_22_is_rated_in_one_sitting_decided_within_the_quota_and_a_complaint_changes_a_grade(int width)
     {
-        await using var app = await AppProcess.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" });
+        await using var app = await AppHost.StartAsync(new Dictionary<string, string?> { ["Demo:Enabled"] = "true", ["Clock:Start"] = "2026-11-02T08:00" });
         using var onlooker = new Onlooker(app.Url, ProvincialOfficer);
         official = await Official.AtAsync(browser, app.Url, width);
         official.Watcher = ProvincialOfficer;
@@ -186,8 +184,7 @@ public sealed class RatingYearJourney(Browser browser)
 
     private async Task CheckAsync()
     {
-        await Page.ShouldBeAccessibleAsync();
-        await Page.ShouldFitItsWidthAsync();
+        await Page.ShouldSuitBothWidthsAsync();
     }
 
     private Task TapAsync(ILocator target)

@@ -24,5 +24,5 @@ internal static class ScanProcedure
         """;
 
     /// <summary>A demo with it, on a folder that goes away with the returned owner.</summary>
-    public static Task<(AppProcess App, TemporaryFolder Folder)> StartAsync() => DemoApp.StartWithAsync(("scan", Json));
+    public static Task<(AppHost App, TemporaryFolder Folder)> StartAsync() => DemoApp.StartWithAsync(("scan", Json));
 }

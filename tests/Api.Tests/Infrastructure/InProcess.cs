@@ -1,0 +1,33 @@
+using System.Text;
+
+namespace Procedures.Api.Tests.Infrastructure;
+
+/// <summary>Runs a command of the program from its real entry point, inside this process. A process of its own would spend seconds on compiling.</summary>
+internal static class InProcess
+{
+    private static readonly AsyncLocal<TextWriter?> Listener = new();
+
+    static InProcess()
+    {
+        Console.SetOut(new Routed(Console.Out));
+        Console.SetError(new Routed(Console.Error));
+    }
+
+    /// <returns>the exit code, and what the command wrote on both outputs</returns>
+    public static async Task<(int Code, string Said)> RunAsync(params string[] arguments)
+    {
+        using var said = new StringWriter();
+        Listener.Value = said;
+        var code = await Task.Factory.StartNew(
+            () => (int)typeof(Program).Assembly.EntryPoint!.Invoke(null, [arguments])!, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        return (code, said.ToString());
+    }
+
+    /// <summary>Gives what a command writes to the test that runs it, and everything else to the console.</summary>
+    private sealed class Routed(TextWriter console) : TextWriter
+    {
+        public override Encoding Encoding => console.Encoding;
+        public override void Write(char value) => (Listener.Value ?? console).Write(value);
+        public override void Write(string? value) => (Listener.Value ?? console).Write(value);
+    }
+}

@@ -1,0 +1,145 @@
+using System.Collections.Concurrent;
+using System.Data.Common;
+using System.Text.Json;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Identity;
+using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.TestHost;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+using Npgsql;
+using Procedures.Api.Storage;
+
+namespace Procedures.Tests;
+
+/// <summary>
+/// Gives a host the database that its first start would make, as a copy. Each original is made once a run, by the program itself:
+/// an empty one, a seeded demo and a lived-in demo, for each store.
+/// </summary>
+public static class PreparedDatabases
+{
+    private const string Sqlite = "Database:Sqlite", Postgres = "Database:Postgres";
+
+    /// <summary>The settings that decide what the first start of a demo writes. Of any other host only the first one does.</summary>
+    private static readonly string[] Deciding = ["Workflows", "Demo:Enabled", "Demo:LivedIn", "Clock:Start", "Province"];
+
+    private static readonly ConcurrentDictionary<string, Lazy<Task<Original>>> Originals = [];
+    private static readonly TemporaryFolder Folder = new();
+
+    /// <summary>The demo's password under a hash of one round. With the real hundred thousand, signing in is much of what tests wait for.</summary>
+    private static readonly string QuickHash = new PasswordHasher<string>(Options.Create(new PasswordHasherOptions { IterationCount = 1 })).HashPassword("", "demo");
+
+    static PreparedDatabases() => AppDomain.CurrentDomain.ProcessExit += (_, _) => Folder.Dispose();
+
+    /// <param name="Database">a file, or a connection string</param>
+    private sealed record Original(string Database, DateTimeOffset MadeAt);
+
+    /// <summary>Fills the database that the settings name. One that is in use already stays as it is.</summary>
+    public static async Task FillAsync(IReadOnlyDictionary<string, string?> settings)
+    {
+        // the whole province is asked for once at most
+        if (settings.GetValueOrDefault("Demo:Full") == "true") return;
+        if (settings.GetValueOrDefault(Postgres) is { Length: > 0 } database) await FillPostgresAsync(database, Recipe(settings));
+        else await FillSqliteAsync(settings[Sqlite]!, Recipe(settings));
+    }
+
+    private static async Task FillSqliteAsync(string file, Dictionary<string, string?> recipe)
+    {
+        if (File.Exists(file)) return;
+        var original = await OriginalAsync(Sqlite, recipe, async () =>
+        {
+            var made = Folder.File($"{Guid.NewGuid():N}.db");
+            await MakeAsync(new(recipe) { [Sqlite] = made });
+            // a copy takes the file alone: nothing may be left in its log
+            await ExecuteAsync(OnSqlite(made), $"{Tidying}; pragma wal_checkpoint(truncate)");
+            return made;
+        });
+        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+        File.Copy(original.Database, file);
+        await ExecuteAsync(OnSqlite(file), Rewinding(original));
+    }
+
+    private static async Task FillPostgresAsync(string database, Dictionary<string, string?> recipe)
+    {
+        if (await ExecuteAsync(OnPostgres(database), "select 1 from pg_tables where schemaname = 'public'") is not null) return;
+        var target = new NpgsqlConnectionStringBuilder(database);
+        var original = await OriginalAsync($"{Postgres} {target.Port}", recipe, async () =>
+        {
+            var made = new NpgsqlConnectionStringBuilder(database) { Database = $"original_{Guid.NewGuid():N}" }.ConnectionString;
+            await MakeAsync(new(recipe) { [Postgres] = made });
+            await ExecuteAsync(OnPostgres(made), Tidying);
+            return made;
+        });
+        var server = new NpgsqlConnectionStringBuilder(database) { Database = "postgres" }.ConnectionString;
+        await ExecuteAsync(OnPostgres(server), $"drop database {target.Database}");
+        await ExecuteAsync(OnPostgres(server), $"create database {target.Database} template {new NpgsqlConnectionStringBuilder(original.Database).Database}");
+        await ExecuteAsync(OnPostgres(database), Rewinding(original));
+    }
+
+    /// <summary>Each copy makes its own keys of cookies.</summary>
+    private static string Tidying => $"delete from data_protection_keys; update accounts set password_hash = '{QuickHash}'";
+
+    /// <summary>The case clock runs with real time. In a copy it goes on from where the original was left.</summary>
+    private static string Rewinding(Original original)
+    {
+        var age = (long)(TimeProvider.System.GetUtcNow() - original.MadeAt).TotalMilliseconds;
+        return $"update settings set value = cast(cast(value as bigint) - {age} as text) where name = '{Api.Cases.CaseClock.OffsetSetting}'";
+    }
+
+    private static Dictionary<string, string?> Recipe(IReadOnlyDictionary<string, string?> settings)
+    {
+        var isDemo = settings.GetValueOrDefault("Demo:Enabled") == "true";
+        var recipe = (isDemo ? Deciding : Deciding[..1]).ToDictionary(name => name, settings.GetValueOrDefault);
+        recipe["Workflows"] ??= Path.Combine(Repository.Root, "workflows");
+        if (isDemo) recipe["Clock:Start"] ??= Api.Access.DemoMode.Begins;
+        return recipe.Where(setting => setting.Value is not null).ToDictionary();
+    }
+
+    private static Task<Original> OriginalAsync(string store, Dictionary<string, string?> recipe, Func<Task<string>> make) =>
+        Originals.GetOrAdd($"{store} {JsonSerializer.Serialize(recipe)}", _ => new(() => Task.Run(async () => new Original(await make(), TimeProvider.System.GetUtcNow())))).Value;
+
+    private static async Task MakeAsync(Dictionary<string, string?> settings)
+    {
+        if (settings.ContainsKey("Demo:Enabled"))
+        {
+            await using var demo = new ProgramAtRest(settings);
+            demo.StartServer();
+            return;
+        }
+        var configuration = new ConfigurationBuilder().AddInMemoryCollection(settings).Build();
+        await using var storage = new ServiceCollection().AddStorage(configuration).BuildServiceProvider();
+        await storage.PrepareStorageAsync();
+    }
+
+    private static SqliteConnection OnSqlite(string file) => new(new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }.ConnectionString);
+
+    private static NpgsqlConnection OnPostgres(string database) => new(new NpgsqlConnectionStringBuilder(database) { Pooling = false }.ConnectionString);
+
+    private static async Task<object?> ExecuteAsync(DbConnection connection, string sql)
+    {
+        await using (connection)
+        {
+            await connection.OpenAsync();
+            await using var command = connection.CreateCommand();
+            command.CommandText = sql;
+            return await command.ExecuteScalarAsync();
+        }
+    }
+
+    /// <summary>The program without its background work, so that it always leaves the same database.</summary>
+    private sealed class ProgramAtRest(Dictionary<string, string?> settings) : WebApplicationFactory<Program>
+    {
+        protected override void ConfigureWebHost(IWebHostBuilder builder)
+        {
+            foreach (var (name, value) in settings) builder.UseSetting(name, value);
+            builder.ConfigureTestServices(services =>
+            {
+                var ownWork = services.Where(service => service.ServiceType == typeof(IHostedService) && service.ImplementationFactory is not null);
+                foreach (var service in ownWork.ToArray()) services.Remove(service);
+            });
+        }
+    }
+}

@@ -1,0 +1,54 @@
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Procedures.Tests;
+
+namespace Procedures.Journeys;
+
+/// <summary>
+/// The real program on a port and a database of its own, inside the process of the tests.
+/// A process of its own would compile every page again before a browser sees it.
+/// </summary>
+public sealed class AppHost : IAsyncDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+    private readonly Dictionary<string, string?> _settings;
+    private readonly Factory _factory;
+
+    private AppHost(IReadOnlyDictionary<string, string?> settings, int port)
+    {
+        Url = $"http://127.0.0.1:{port}";
+        _settings = new(settings) { ["urls"] = Url };
+        _settings.TryAdd("Database:Sqlite", _folder.File("procedures.db"));
+        _factory = new Factory(_settings);
+        _factory.UseKestrel(port);
+    }
+
+    public string Url { get; }
+
+    /// <summary>Without a database in the settings it gets a prepared SQLite file.</summary>
+    public static async Task<AppHost> StartAsync(IReadOnlyDictionary<string, string?> settings, int? port = null)
+    {
+        var app = new AppHost(settings, port ?? Repository.FreePort());
+        await PreparedDatabases.FillAsync(app._settings);
+        await Task.Run(app._factory.StartServer);
+        return app;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _factory.DisposeAsync();
+        _folder.Dispose();
+    }
+
+    private sealed class Factory(Dictionary<string, string?> settings) : WebApplicationFactory<Program>
+    {
+        protected override void ConfigureWebHost(IWebHostBuilder builder)
+        {
+            builder.UseEnvironment("Production");
+            foreach (var (name, value) in settings) builder.UseSetting(name, value);
+            // the journey is over: nobody waits for what its pages still have open
+            builder.ConfigureServices(services => services.Configure<HostOptions>(options => options.ShutdownTimeout = TimeSpan.FromSeconds(1)));
+        }
+    }
+}
