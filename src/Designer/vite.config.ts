@@ -1,5 +1,6 @@
+/// <reference types="vitest/config" />
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vitest/config';
+import { defineConfig } from 'vite';
 
 const needPage = ['*/*.test.tsx', '{editor,elsa,procedures,test,words}/*.test.ts'];
 

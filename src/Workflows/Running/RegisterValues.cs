@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Campaigns;
@@ -41,7 +42,12 @@ internal sealed partial class Run
     ]);
 
     /// <summary>A record as a row of conditions: its values, and the days from and to which it counts.</summary>
-    private static ObjectValue Row(RegisterRecord record)
+    private static ObjectValue Row(RegisterRecord record) => RowsOfRecords.GetValue(record, NewRow);
+
+    // the terms of one condition read the same record many times
+    private static readonly ConditionalWeakTable<RegisterRecord, ObjectValue> RowsOfRecords = [];
+
+    private static ObjectValue NewRow(RegisterRecord record)
     {
         var row = JsonNode.Parse(record.Data.GetRawText())!.AsObject();
         row["id"] ??= record.Id;
