@@ -23,10 +23,14 @@ public sealed class AdmissionJourney(Browser browser)
         await page.PictureAsync("paper", height: 1000);
 
         // across the change of law of 26-7-2026, to the day before the twelve months end
-        await page.GotoAsync("/clock");
-        await page.GetByLabel("Đến ngày").FillAsync("05/01/2027");
-        await official.PressAsync("Chuyển đến ngày này");
-        await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã chạy");
+        // a quarter at a time: on busy cores a whole year takes longer than the browser waits for one answer
+        foreach (var day in (string[])["05/04/2026", "05/07/2026", "05/10/2026", "05/01/2027"])
+        {
+            await page.GotoAsync("/clock");
+            await page.GetByLabel("Đến ngày").FillAsync(day);
+            await official.PressAsync("Chuyển đến ngày này");
+            await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("Đã chạy");
+        }
 
         await page.GotoAsync("/cases");
         await page.GetByLabel("Số hồ sơ hoặc họ tên").FillAsync("nguoi xin vao dang 014");
