@@ -13,6 +13,8 @@ export default defineConfig({
     rolldownOptions: { input: 'main.tsx', output: { entryFileNames: 'designer.js', chunkFileNames: '[name].js', assetFileNames: 'designer[extname]' } },
   },
   test: {
+    // the largest forms take four seconds to draw in jsdom, on two cores that nothing else uses
+    testTimeout: 60_000,
     // jsdom takes a second to start, so only the files that need a page get one
     projects: [
       { extends: true, test: { name: 'page', include: needPage, environment: 'jsdom', setupFiles: ['./test/setup.ts'] } },
