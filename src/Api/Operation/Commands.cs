@@ -40,8 +40,10 @@ internal static class Commands
     }
 
     private static string HowToSignIn(string copy) => $"""
-        Bản này không có mật khẩu và khóa của hệ thống thật. Để đăng nhập, trên máy chạy thử đề nghị chạy hai lệnh dưới đây; lệnh sau in mật khẩu dùng một lần của người quản trị.
-        The copy has no passwords and no keys of the real installation. To sign in, run these on the test machine; the second prints an administrator's one-time password.
+        Bản này không có mật khẩu và khóa của hệ thống thật.
+        Để đăng nhập, trên máy chạy thử đề nghị chạy hai lệnh dưới đây; lệnh sau in mật khẩu dùng một lần của người quản trị.
+        The copy has no passwords and no keys of the real installation.
+        To sign in, run these on the test machine; the second prints an administrator's one-time password.
           procedures {CommandLine.Restore} {copy}
           procedures {CommandLine.ResetAdministrator}
         """;

@@ -3,7 +3,10 @@ using Procedures.Api.Storage.Tables;
 
 namespace Procedures.Api.Storage;
 
-/// <summary>The one model of both databases. EF Core owns the schema and the queries, and writes the <see cref="SqlMigrations"/>; steps are written by <see cref="IStore"/>.</summary>
+/// <summary>
+/// The one model of both databases. EF Core owns the schema and the queries, and writes the <see cref="SqlMigrations"/>.
+/// Steps are written by <see cref="IStore"/>.
+/// </summary>
 internal abstract class ProceduresDb(DbContextOptions options) : DbContext(options)
 {
     public DbSet<CaseRow> Cases => Set<CaseRow>();

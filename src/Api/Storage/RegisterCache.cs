@@ -58,7 +58,8 @@ public sealed class DefinitionBook
         latest = all.Where(row => row.Published).GroupBy(row => row.Procedure).ToImmutableDictionary(group => group.Key, group => group.MaxBy(row => row.Version).VersionId);
     }
 
-    private DefinitionBook(ImmutableDictionary<string, Lazy<Definition>> versions, ImmutableDictionary<string, string> latest, ImmutableDictionary<string, SwitchOrder?> switches) =>
+    private DefinitionBook(
+        ImmutableDictionary<string, Lazy<Definition>> versions, ImmutableDictionary<string, string> latest, ImmutableDictionary<string, SwitchOrder?> switches) =>
         (this.versions, this.latest, Switches) = (versions, latest, switches);
 
     /// <summary>The book as it would be if these versions were published too.</summary>

@@ -56,7 +56,8 @@ internal static class RegisterLoading
         ]);
         var drawings = await DrawingsAsync([.. definitions.Select(row => row.VersionId)], known?.Definitions ?? DefinitionBook.Empty, read);
         // a version without cases may have been deleted between the two reads
-        var versions = definitions.Where(row => drawings.ContainsKey(row.VersionId)).Select(row => (row.VersionId, row.Procedure, row.Version, row.Published, drawings[row.VersionId]));
+        var versions = definitions.Where(row => drawings.ContainsKey(row.VersionId))
+            .Select(row => (row.VersionId, row.Procedure, row.Version, row.Published, drawings[row.VersionId]));
         var book = new DefinitionBook(versions, switches.ToImmutableDictionary());
         var parentsOf = parents.ToLookup(row => row.Of, row => row.Row);
         var typesOf = types.ToLookup(row => row.Of, row => row.Row);

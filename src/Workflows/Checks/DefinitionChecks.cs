@@ -18,7 +18,7 @@ public static class DefinitionChecks
     /// <summary>What is wrong, errors first. Paths lead into the step's JSON, or into the procedure's own properties.</summary>
     public static ImmutableArray<DefinitionProblem> Run(WorkflowDocument document, CheckFacts facts) => Run(document, facts, All);
 
-    /// <summary>Only what blocks publishing. It is quicker than <see cref="Run(WorkflowDocument, CheckFacts)"/>, because checks that only warn do not run.</summary>
+    /// <summary>Only what blocks publishing. Checks that only warn do not run.</summary>
     public static ImmutableArray<DefinitionProblem> Errors(WorkflowDocument document, CheckFacts facts) =>
         [.. Run(document, facts, All.Where(check => !check.OnlyWarns)).Where(problem => problem.Severity == Severity.Error)];
 
