@@ -316,6 +316,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await PairAsync("Tên trường", field);
         await SelectAsync("Kiểu", field["type"]);
         await TickAsync("Bắt buộc", field["required"]);
+        await TickAsync("Điều chính: hiện đầu tiên cho người quyết định", field["key"]);
         await TextAsync("Giải thích dưới tên trường", field["help"]);
         await RowsInsideAsync("Thêm lựa chọn", field["options"], async option =>
         {
@@ -325,6 +326,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SelectAsync("Lấy danh sách từ", field["optionsFrom"]);
         await FillAsync("Từ", field["min"]);
         await FillAsync("Đến", field["max"]);
+        await TickAsync("Số nguyên (đếm người, phiếu)", field["whole"]);
         await FillAsync(field["type"]!.GetValue<string>() == "file" ? "Ít nhất (tệp)" : "Ít nhất (dòng)", field["minItems"]);
         await FillAsync("Nhiều nhất", field["maxItems"]);
         await RowsInsideAsync("Thêm cột", field["fields"], FieldAsync);
@@ -338,7 +340,6 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await ConditionAsync("Chỉ hiện khi", field["shownWhen"]);
         await TickAsync("Chỉ để xem", field["readOnly"]);
         await TickAsync("Riêng tư: không hiện ở danh sách, thư, nhật ký", field["private"]);
-        await TickAsync("Điều chính: hiện đầu tiên cho người quyết định", field["key"]);
         await TickAsync("Nhận dạng: không có hai hồ sơ đang mở cùng giá trị", field["identity"]);
         if ((field["example"] as JsonObject)?["rows"] is { } rows) await FillAsync("Ví dụ (bản dùng thử): số dòng", rows);
         else await TermFieldAsync("Ví dụ (bản dùng thử)", field["example"]);

@@ -263,7 +263,7 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
             foreach (var (name, property) in field)
                 switch (name)
                 {
-                    case "required" or "future" or "private" or "identity" or "key" or "readOnly": await CheckAsync($"{item}.{name}", property!); break;
+                    case "required" or "future" or "private" or "identity" or "key" or "readOnly" or "whole": await CheckAsync($"{item}.{name}", property!); break;
                     case "optionsFrom": await SelectAsync($"{item}.{name}", property!); break;
                     case "min" or "max" or "minItems" or "maxItems": await TextAsync($"{item}.{name}", Number(property!)); break;
                     case "notBefore" or "notAfter": await BoundsAsync($"{item}.{name}", property!.AsArray()); break;
@@ -343,8 +343,8 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
             await AddAsync("checks");
             await TextAsync($"{item}.id", check["id"]!);
             // a new check stands before the first outcome already
-            var outcomes = check["outcomes"]!.AsArray().Select(Text).ToList();
-            if (outcomes[0] == Text(first)) outcomes.RemoveAt(0);
+            var outcomes = (check["outcomes"]?.AsArray() ?? []).Select(Text).ToList();
+            if (outcomes.FirstOrDefault() == Text(first)) outcomes.RemoveAt(0);
             else await ManyAsync($"{item}.outcomes", [step.WordsOf(Text(first))]);
             await ManyAsync($"{item}.outcomes", outcomes.Select(step.WordsOf));
             await ConditionAsync(At($"{item}.that").Locator(".condition-box > .condition"), check["that"]!, "row");
@@ -564,7 +564,7 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
         var inner = term is JsonObject one ? one[form]! : term;
         switch (form)
         {
-            case "path" or "count": await PickPathAsync(at.Locator("> button.pick"), Text(inner)); break;
+            case "path" or "count" or "figures": await PickPathAsync(at.Locator("> button.pick"), Text(inner)); break;
             case "rule": await RuleAsync(at.Locator("> .f"), Text(inner)); break;
             case "value" when inner.GetValueKind() is JsonValueKind.True or JsonValueKind.False: await at.Locator("> select").Last.SelectOptionAsync(Text(inner)); break;
             case "value": await at.Locator("> input").FillAsync(Text(inner)); break;
