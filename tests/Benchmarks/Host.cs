@@ -1,15 +1,20 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Imports;
-using Procedures.Api.Lists;
-using Procedures.Api.Organisations;
-using Procedures.Api.Seeds;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage;
-using Procedures.Api.Timers;
-using Procedures.Api.WorkItems;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Benchmarks.Approval;
 using Procedures.Organisations;
 
@@ -30,7 +35,7 @@ internal sealed class Host : IAsyncDisposable
     public CaseRunner Runner => Get<CaseRunner>();
     public IStore Store => Get<IStore>();
     public CaseClock Clock => Get<CaseClock>();
-    public Register Register => Get<RegisterCache>().Current;
+    public ReferenceData Register => Get<ReferenceDataCache>().Current;
 
     public T Get<T>() where T : notnull => services.GetRequiredService<T>();
 

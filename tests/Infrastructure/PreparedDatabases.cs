@@ -11,7 +11,9 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 using Npgsql;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Storage;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Tests;
 
@@ -86,7 +88,7 @@ public static class PreparedDatabases
     private static string Rewinding(Original original)
     {
         var age = (long)(TimeProvider.System.GetUtcNow() - original.MadeAt).TotalMilliseconds;
-        return $"update settings set value = cast(cast(value as bigint) - {age} as text) where name = '{Api.Cases.CaseClock.OffsetSetting}'";
+        return $"update settings set value = cast(cast(value as bigint) - {age} as text) where name = '{CaseClock.OffsetSetting}'";
     }
 
     private static Dictionary<string, string?> Recipe(IReadOnlyDictionary<string, string?> settings)
@@ -94,7 +96,7 @@ public static class PreparedDatabases
         var isDemo = settings.GetValueOrDefault("Demo:Enabled") == "true";
         var recipe = (isDemo ? Deciding : Deciding[..1]).ToDictionary(name => name, settings.GetValueOrDefault);
         recipe["Workflows"] ??= Path.Combine(Repository.Root, "workflows");
-        if (isDemo) recipe["Clock:Start"] ??= Api.Access.DemoMode.Begins;
+        if (isDemo) recipe["Clock:Start"] ??= DemoMode.Begins;
         return recipe.Where(setting => setting.Value is not null).ToDictionary();
     }
 

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Migrations.Design;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Schema;
 
 // dotnet run --project tools/Migrate -- NAME      adds a migration for each database, as SQL, and renews the model snapshots
 if (args is not [var name] || !name.All(char.IsAsciiLetterOrDigit))
@@ -31,7 +31,7 @@ return 0;
 
 void Write(string database, DbContext db, string designServices)
 {
-    var folder = Path.Combine(root.FullName, "src", "Api", "Storage", "Migrations", database);
+    var folder = Path.Combine(root.FullName, "src", "Api", "Storage", "Schema", "Migrations", database);
     var migration = Path.Combine(folder, $"{id}.sql");
     var model = db.GetService<IDesignTimeModel>().Model;
     var snapshot = db.GetService<IMigrationsAssembly>().ModelSnapshot!;

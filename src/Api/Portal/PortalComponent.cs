@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Components;
-using Procedures.Api.Access;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Portal;
 

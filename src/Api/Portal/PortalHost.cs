@@ -2,16 +2,16 @@ using System.Text.Encodings.Web;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc;
-using Procedures.Api.Access;
-using Procedures.Api.Documents;
-using Procedures.Api.Http;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Forms;
-using Procedures.Api.Portal.Frame;
-using Procedures.Api.Portal.Inbox;
-using Procedures.Api.Portal.Lists;
-using Procedures.Api.Portal.Steps;
-using Procedures.Api.Storage;
+using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Shared.Frame;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Portal.Shared.Lists;
+using Procedures.Api.Portal.WorkItems.Inbox;
+using Procedures.Api.Portal.WorkItems.Steps;
+using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Portal;
 
@@ -31,7 +31,7 @@ internal static class PortalHost
         services.AddSingleton<DemoChoices>();
         services.AddScoped<Uploads>();
         services.AddSingleton<PostedBack>();
-        services.AddSingleton(provider => new SheetTypists(provider.GetRequiredService<SheetReads>(), provider.GetService<TimeProvider>() ?? TimeProvider.System));
+        services.AddSingleton(provider => new SheetTypists(provider.GetRequiredService<SheetStore>(), provider.GetService<TimeProvider>() ?? TimeProvider.System));
         // a committee's list has thousands of rows, and each has several values
         services.Configure<FormOptions>(form => form.ValueCountLimit = MostValues);
         return services;
@@ -59,7 +59,7 @@ internal static class PortalHost
         forms.MapPost("/language", ChooseLanguage).AllowAnonymous().DisableAntiforgery();
         forms.MapTyping();
         forms.MapSheets();
-        forms.MapGet("/rules/file/export", (Own.OwnExchange rules) => rules.AsFile()).RequireAuthorization(Policies.Rules);
+        forms.MapGet("/rules/file/export", (OverrideExchange rules) => rules.AsFile()).RequireAuthorization(Policies.Rules);
         forms.MapPost("/search", Search).RequireAuthorization(Policies.SignedIn);
         forms.MapGet("/sign-in/provider", ProviderSignIn.BeginAsync).AllowAnonymous();
     }

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Components;
-using Procedures.Api.Access;
-using Procedures.Api.Portal.Forms;
-using Procedures.Api.Portal.Lists;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Portal.Shared.Forms;
 
 namespace Procedures.Api.Portal;
 

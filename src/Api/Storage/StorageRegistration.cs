@@ -1,8 +1,23 @@
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.Options;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Meetings;
+using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Storage;
 
@@ -18,60 +33,60 @@ public static class StorageRegistration
         services.AddSingleton<IStore>(provider => configuration["Database:Postgres"] is { Length: > 0 } connection
             ? new PostgresStore(connection, provider.GetService<ICommandWatch>())
             : new SqliteStore(configuration["Database:Sqlite"] is { Length: > 0 } file ? file : Path.Combine("data", "procedures.db"), provider.GetService<ICommandWatch>()));
-        services.AddSingleton(_ => new RegisterFiles(workflows, configuration["Province"]));
+        services.AddSingleton(_ => new ShippedFiles(workflows, configuration["Province"]));
         services.AddSingleton(provider => new CaseClock(Time(provider), CaseClock.Parse(configuration["Clock:Start"])));
-        services.AddSingleton(provider => new RegisterCache(provider.GetRequiredService<RegisterFiles>(), Store(provider)));
-        services.AddSingleton(provider => new DefinitionStore(Store(provider), provider.GetRequiredService<RegisterCache>(), Time(provider)));
-        services.AddSingleton(provider => new DefinitionVersions(Store(provider), provider.GetRequiredService<RegisterCache>(), Time(provider), provider.GetRequiredService<CaseClock>()));
-        services.AddSingleton(provider => new FirstDays(Store(provider)));
-        services.AddSingleton(provider => new PaperBooks(Store(provider)));
-        services.AddSingleton(provider => new Publications(Store(provider)));
-        services.AddSingleton(provider => new DefinitionLocks(Store(provider), Time(provider)));
-        services.AddSingleton(provider => new StepTimes(Store(provider)));
-        services.AddSingleton(provider => new MeetingReads(Store(provider)));
-        services.AddSingleton(provider => new Settings(Store(provider)));
+        services.AddSingleton(provider => new ReferenceDataCache(provider.GetRequiredService<ShippedFiles>(), Store(provider)));
+        services.AddSingleton(provider => new DefinitionStore(Store(provider), provider.GetRequiredService<ReferenceDataCache>(), Time(provider)));
+        services.AddSingleton(provider => new DefinitionVersionStore(Store(provider), provider.GetRequiredService<ReferenceDataCache>(), Time(provider), provider.GetRequiredService<CaseClock>()));
+        services.AddSingleton(provider => new FirstDayStore(Store(provider)));
+        services.AddSingleton(provider => new PaperBookStore(Store(provider)));
+        services.AddSingleton(provider => new PublicationStore(Store(provider)));
+        services.AddSingleton(provider => new DefinitionLockStore(Store(provider), Time(provider)));
+        services.AddSingleton(provider => new StepTimeStore(Store(provider)));
+        services.AddSingleton(provider => new MeetingStore(Store(provider)));
+        services.AddSingleton(provider => new SettingStore(Store(provider)));
         services.AddSingleton<CaseMarks>();
-        services.AddSingleton(provider => new RestrictedFaults(Store(provider), provider.GetRequiredService<Settings>(), provider.GetRequiredService<CaseMarks>()));
-        services.AddSingleton(_ => new Operation.BackupKey(configuration));
-        services.AddSingleton(provider => new Backups(Store(provider), provider.GetRequiredService<Operation.BackupKey>()));
-        services.AddSingleton(provider => new Schedules(Store(provider)));
-        services.AddSingleton(provider => new Anchors(Store(provider)));
-        services.AddSingleton(provider => new Reroutings(Store(provider)));
-        services.AddSingleton(provider => new Accounts(Store(provider)));
-        services.AddSingleton(provider => new Drafts(Store(provider), Time(provider)));
-        services.AddSingleton(provider => new SheetDrafts(Store(provider), Time(provider)));
+        services.AddSingleton(provider => new RestrictedFaultStore(Store(provider), provider.GetRequiredService<SettingStore>(), provider.GetRequiredService<CaseMarks>()));
+        services.AddSingleton(_ => new BackupKey(configuration));
+        services.AddSingleton(provider => new Backups(Store(provider), provider.GetRequiredService<BackupKey>()));
+        services.AddSingleton(provider => new ScheduleStore(Store(provider)));
+        services.AddSingleton(provider => new AnchorStore(Store(provider)));
+        services.AddSingleton(provider => new ReroutingStore(Store(provider)));
+        services.AddSingleton(provider => new AccountStore(Store(provider)));
+        services.AddSingleton(provider => new DraftStore(Store(provider), Time(provider)));
+        services.AddSingleton(provider => new SheetDraftStore(Store(provider), Time(provider)));
         services.AddSingleton(provider => new Outbox(Store(provider), Time(provider)));
-        services.AddSingleton(provider => new DueDeadlines(Store(provider), Time(provider)));
-        services.AddSingleton(provider => new DueReads(Store(provider)));
+        services.AddSingleton(provider => new DueDeadlineStore(Store(provider), Time(provider)));
+        services.AddSingleton(provider => new DueWorkStore(Store(provider)));
         services.AddSingleton(provider => new DigestStore(Store(provider)));
-        services.AddSingleton(provider => new MorningStore(Store(provider), Time(provider), provider.GetRequiredService<DueReads>()));
+        services.AddSingleton(provider => new MorningStore(Store(provider), Time(provider), provider.GetRequiredService<DueWorkStore>()));
         services.AddSingleton(provider => new CalendarStore(Store(provider)));
-        services.AddSingleton(provider => new UserReads(Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<CaseClock>(), provider.GetService<IDataProtectionProvider>()));
-        services.AddSingleton(provider => new UserStore(Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<CaseClock>()));
-        services.AddSingleton(provider => new InboxReads(Store(provider)));
-        services.AddSingleton(provider => new SheetReads(Store(provider), provider.GetRequiredService<RegisterCache>()));
-        services.AddSingleton(provider => new InstanceReads(Store(provider)));
-        services.AddSingleton(provider => new OrganisationReads(Store(provider)));
-        services.AddSingleton(provider => new BulkRegister(Store(provider), provider.GetRequiredService<RegisterCache>()));
-        services.AddSingleton(provider => new CaseReads(
-            Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<Drafts>(), provider.GetRequiredService<CaseClock>()));
-        services.AddSingleton(provider => new CircleReads(Store(provider)));
-        services.AddSingleton(provider => new DeadlineReads(Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<CaseClock>()));
-        services.AddSingleton(provider => new MemberReads(
-            Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<CaseClock>(), provider.GetService<IDataProtectionProvider>()));
+        services.AddSingleton(provider => new UserStore(Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<CaseClock>(), provider.GetService<IDataProtectionProvider>()));
+        services.AddSingleton(provider => new UserTransactions(Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<CaseClock>()));
+        services.AddSingleton(provider => new InboxStore(Store(provider)));
+        services.AddSingleton(provider => new SheetStore(Store(provider), provider.GetRequiredService<ReferenceDataCache>()));
+        services.AddSingleton(provider => new InstanceStore(Store(provider)));
+        services.AddSingleton(provider => new OrganisationStore(Store(provider)));
+        services.AddSingleton(provider => new BulkRegister(Store(provider), provider.GetRequiredService<ReferenceDataCache>()));
+        services.AddSingleton(provider => new CaseStore(
+            Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<DraftStore>(), provider.GetRequiredService<CaseClock>()));
+        services.AddSingleton(provider => new CircleStore(Store(provider)));
+        services.AddSingleton(provider => new DeadlineStore(Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<CaseClock>()));
+        services.AddSingleton(provider => new MemberStore(
+            Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<CaseClock>(), provider.GetService<IDataProtectionProvider>()));
         services.AddSingleton<UploadAllowances>();
-        services.AddSingleton(provider => new Files(Store(provider), provider.GetRequiredService<CaseReads>(), provider.GetRequiredService<UploadAllowances>(), Time(provider)));
-        services.AddSingleton(provider => new AnsweredRequests(Store(provider), Time(provider)));
+        services.AddSingleton(provider => new FileStore(Store(provider), provider.GetRequiredService<CaseStore>(), provider.GetRequiredService<UploadAllowances>(), Time(provider)));
+        services.AddSingleton(provider => new IdempotencyStore(Store(provider), Time(provider)));
         services.AddSingleton(provider => new CaseRunner(
-            Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<Settings>(), provider.GetRequiredService<CaseClock>())
+            Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<SettingStore>(), provider.GetRequiredService<CaseClock>())
         {
-            TreeChanged = () => provider.GetService<Timers.Rerouting>()?.SoonAsync() ?? Task.CompletedTask,
+            TreeChanged = () => provider.GetService<Rerouting>()?.SoonAsync() ?? Task.CompletedTask,
         });
-        services.AddSingleton(provider => new CaseLooks(Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<CaseClock>()));
-        services.AddSingleton(provider => new UnitPaths(Store(provider), provider.GetRequiredService<RegisterCache>()));
-        services.AddSingleton(provider => new PeopleReads(Store(provider)));
-        services.AddSingleton(provider => new Scenarios(Store(provider), Time(provider), provider.GetRequiredService<RegisterFiles>().Folder));
-        services.AddSingleton(provider => new Verification(Store(provider), provider.GetRequiredService<RegisterCache>(), provider.GetRequiredService<Anchors>(), provider.GetRequiredService<Settings>()));
+        services.AddSingleton(provider => new CaseDryRun(Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<CaseClock>()));
+        services.AddSingleton(provider => new UnitPathStore(Store(provider), provider.GetRequiredService<ReferenceDataCache>()));
+        services.AddSingleton(provider => new PersonStore(Store(provider)));
+        services.AddSingleton(provider => new ScenarioStore(Store(provider), Time(provider), provider.GetRequiredService<ShippedFiles>().Folder));
+        services.AddSingleton(provider => new Verification(Store(provider), provider.GetRequiredService<ReferenceDataCache>(), provider.GetRequiredService<AnchorStore>(), provider.GetRequiredService<SettingStore>()));
         return services;
     }
 
@@ -79,12 +94,12 @@ public static class StorageRegistration
     public static async Task PrepareStorageAsync(this IServiceProvider services, CancellationToken cancel = default)
     {
         await Store(services).MigrateAsync(cancel);
-        var settings = services.GetRequiredService<Settings>();
+        var settings = services.GetRequiredService<SettingStore>();
         await settings.LoadAsync(cancel);
         await new StoredSpelling(Store(services), settings).RenewAsync(cancel);
         await services.GetRequiredService<CaseClock>().LoadAsync(settings, cancel);
-        await services.GetRequiredService<RegisterCache>().RefreshAsync(cancel);
-        await services.GetRequiredService<DefinitionStore>().ImportFilesAsync(services.GetRequiredService<RegisterFiles>().Folder, cancel);
+        await services.GetRequiredService<ReferenceDataCache>().RefreshAsync(cancel);
+        await services.GetRequiredService<DefinitionStore>().ImportFilesAsync(services.GetRequiredService<ShippedFiles>().Folder, cancel);
     }
 
     /// <summary>Before <see cref="PrepareStorageAsync"/>: this host is going to serve from the database.</summary>

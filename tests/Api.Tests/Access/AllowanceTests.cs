@@ -1,7 +1,7 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access;
-using Procedures.Api.Storage;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Access;
@@ -32,7 +32,7 @@ public sealed class AllowanceTests(AHost host) : IClassFixture<AHost>
     public async Task Whoever_has_sent_very_many_files_is_told_how_many_he_may_and_the_others_go_on()
     {
         var name = host.UserWith("clerk");
-        var person = (await host.Factory.Services.GetRequiredService<Accounts>().FindAsync(name)).ShouldNotBeNull().Person;
+        var person = (await host.Factory.Services.GetRequiredService<AccountStore>().FindAsync(name)).ShouldNotBeNull().Person;
         host.Factory.Services.GetRequiredService<UploadAllowances>().TryTake(person, (UploadAllowances.Megabytes * 1024 - 400) * 1024).ShouldBeTrue();
 
         var client = await host.AsAsync(name);

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
-using Procedures.Api.Access;
+using Procedures.Api.Host.Access;
 
 namespace Procedures.Api.Tests.Access;
 

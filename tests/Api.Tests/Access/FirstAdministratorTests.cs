@@ -1,8 +1,12 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access.Users;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Operation;
+using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage;
-using Procedures.Api.Timers;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
 using Procedures.Tests;
 
@@ -24,15 +28,15 @@ public abstract class FirstAdministratorTests
         wrong.ToString().ShouldContain("Đã có người quản trị");
         wrong.ToString().ShouldNotContain("password");
 
-        var account = (await host.GetRequiredService<Accounts>().FindAsync("quantri")).ShouldNotBeNull();
+        var account = (await host.GetRequiredService<AccountStore>().FindAsync("quantri")).ShouldNotBeNull();
         (account.OneTime, account.Enabled, account.Name).ShouldBe((true, true, "Trần Thị Bình"));
-        var directory = host.GetRequiredService<RegisterCache>().Current.Directory;
+        var directory = host.GetRequiredService<ReferenceDataCache>().Current.Directory;
         var post = directory.AllPostsOf(account.Person).ShouldHaveSingleItem();
         (post.Role, post.Organisation, directory.TypeAt(directory.Root, post.From)).ShouldBe((Roles.Administrator, directory.Root, OrganisationTypes.Province));
-        (await host.GetRequiredService<UserReads>().ProtocolAsync()).Items.ShouldHaveSingleItem().Act.ShouldBe("administrator-created");
+        (await host.GetRequiredService<UserStore>().ProtocolAsync()).Items.ShouldHaveSingleItem().Act.ShouldBe("administrator-created");
 
         var password = said.ToString().Split(' ')[^1].Trim();
-        Procedures.Api.Access.SignIns.Matches(account, password).ShouldBeTrue();
+        SignIns.Matches(account, password).ShouldBeTrue();
     }
 
     [Theory]
@@ -53,7 +57,7 @@ public abstract class FirstAdministratorTests
         await using var host = await StartAsync();
         var codes = await Task.WhenAll(Enumerable.Range(0, 4).Select(n => Task.Run(() => host.CreateAdministratorAsync(["create-administrator", "--user-name", $"quantri{n}", "--name", "Trần Thị Bình"], TextWriter.Null, TextWriter.Null))));
         codes.Count(code => code == 0).ShouldBe(1);
-        (await host.GetRequiredService<UserReads>().ProtocolAsync()).Items.Length.ShouldBe(1);
+        (await host.GetRequiredService<UserStore>().ProtocolAsync()).Items.Length.ShouldBe(1);
     }
 
     private async Task<ServiceProvider> StartAsync()

@@ -5,8 +5,8 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
-using Procedures.Api.Access;
-using Procedures.Api.Operation;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 

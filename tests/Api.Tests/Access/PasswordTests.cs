@@ -1,4 +1,4 @@
-using Procedures.Api.Access.Users;
+using Procedures.Api.Application.Access;
 
 namespace Procedures.Api.Tests.Access;
 

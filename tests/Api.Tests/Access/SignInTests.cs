@@ -3,9 +3,10 @@ using System.Net.Http.Json;
 using System.Text;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access;
-using Procedures.Api.Operation;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 
@@ -52,7 +53,7 @@ public sealed class SignInTests(AHost host) : IClassFixture<AHost>
         // one letter for each; a letter and its marks apart; a tone apart from its letter, as Windows' own Vietnamese keyboard has it
         string[] keyboards = [Sentence, Sentence.Normalize(NormalizationForm.FormD), Sentence.Replace("ớ", "ơ\u0301", StringComparison.Ordinal)];
         var name = host.UserWith("committee-secretary");
-        var accounts = host.Factory.Services.GetRequiredService<Accounts>();
+        var accounts = host.Factory.Services.GetRequiredService<AccountStore>();
         var account = (await accounts.FindAsync(name)).ShouldNotBeNull();
 
         // set by an earlier version, which took the letters as they came

@@ -2,7 +2,8 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Access;
@@ -182,7 +183,7 @@ public sealed class UserTests(UserTests.Host host) : IClassFixture<UserTests.Hos
         (await FindAsync("bithu.thon1")).ShouldContain("bithu.thon1");
         (await FindAsync("chi bo thon 1")).ShouldContain("bithu.thon1");
         var name = (await http.PostAsJsonAsync("/api/users/search", new { q = "bithu.thon1" }).JsonAsync()).Items()[0].Text("name");
-        (await FindAsync(Procedures.Api.Storage.Folded.Of(name))).ShouldContain("bithu.thon1");
+        (await FindAsync(Folded.Of(name))).ShouldContain("bithu.thon1");
     }
 
     private static async Task<int> SomebodyWithoutAccountAsync(HttpClient administrator)

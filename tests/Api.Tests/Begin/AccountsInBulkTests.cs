@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access.Users;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Organisations;
 
@@ -23,7 +23,7 @@ public sealed class AccountsInBulkTests(AccountsInBulkTests.Office office) : ICl
 
         var first = (await own.Administrator.PostAsJsonAsync("/api/posts/accounts", all).JsonAsync()).Items();
         first.ToDictionary(one => one.GetProperty("person").GetInt32(), one => one.Text("userName")).ShouldBe(SampleRegister.Posts.ToDictionary(post => post.Person.Value, post => post.UserName), ignoreOrder: true);
-        var directory = own.Services.GetRequiredService<RegisterCache>().Current.Directory;
+        var directory = own.Services.GetRequiredService<ReferenceDataCache>().Current.Directory;
         SampleRegister.Posts.ShouldAllBe(post => directory.PostAt(post.Organisation, post.Role, SampleRegister.Today).Any(held => held.Person == post.Person));
 
         var second = (await own.Administrator.PostAsJsonAsync("/api/posts/accounts", all).JsonAsync()).Items();
@@ -52,7 +52,7 @@ public sealed class AccountsInBulkTests(AccountsInBulkTests.Office office) : ICl
     {
         var answer = await office.Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "slip", rows = new[] { Row(24) } }).JsonAsync();
         answer.Text("lastDay").ShouldBe(Instant.From(TimeProvider.System.GetUtcNow()).Day.AddDays(14).ToString("yyyy-MM-dd"));
-        var (made, accounts) = (answer.Items()[0], office.Services.GetRequiredService<Accounts>());
+        var (made, accounts) = (answer.Items()[0], office.Services.GetRequiredService<AccountStore>());
         var account = (await accounts.FindAsync(made.Text("userName"))).ShouldNotBeNull();
         account.OneTimeUntil.ShouldBe(Instant.StartOf(Instant.From(TimeProvider.System.GetUtcNow()).Day.AddDays(15)));
         await accounts.SaveAsync(account with { OneTimeUntil = Instant.From(TimeProvider.System.GetUtcNow().AddMinutes(-1)) });
@@ -79,13 +79,13 @@ public sealed class AccountsInBulkTests(AccountsInBulkTests.Office office) : ICl
         await office.Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "paper", rows = new[] { Row(1), Row(18) } }).JsonAsync();
         await office.Administrator.PostAsJsonAsync("/api/users/19/posts", new { role = "cell-deputy", organisation = SampleRegister.At("52.201.002").Value, from = SampleRegister.Today }).JsonAsync();
 
-        var (directory, today) = (office.Services.GetRequiredService<RegisterCache>().Current.Directory, SampleRegister.Today);
+        var (directory, today) = (office.Services.GetRequiredService<ReferenceDataCache>().Current.Directory, SampleRegister.Today);
         directory.Holders(Roles.CellSecretary, SampleRegister.At("52.201.001.000.001"), today).ShouldHaveSingleItem().Person.Value.ShouldBe(2);
         (await office.Administrator.GetAsync("/api/posts?state=open").JsonAsync()).Items().ShouldNotContain(row => row.Text("account") == "paper");
 
         // later he does get one
         await office.Administrator.PostAsJsonAsync("/api/posts/accounts", new { way = "slip", rows = new[] { Row(1) } }).JsonAsync();
-        office.Services.GetRequiredService<RegisterCache>().Current.Directory.Holders(Roles.CellSecretary, SampleRegister.At("52.201.001.000.001"), today).ShouldHaveSingleItem().Person.Value.ShouldBe(1);
+        office.Services.GetRequiredService<ReferenceDataCache>().Current.Directory.Holders(Roles.CellSecretary, SampleRegister.At("52.201.001.000.001"), today).ShouldHaveSingleItem().Person.Value.ShouldBe(1);
     }
 
     [Fact]

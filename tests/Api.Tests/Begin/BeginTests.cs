@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access.Users;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Operation;
+using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
@@ -62,7 +62,7 @@ public sealed class BeginTests
         await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day = "2020-01-01" }).ProblemAsync(422, "invalid");
         await http.PostAsJsonAsync("/api/begin/first-days/admission", new { day }).ProblemAsync(404, "not-found");
         (await http.PostAsJsonAsync("/api/begin/first-days/recognition", new { day }).JsonAsync()).Text("firstDay").ShouldBe(day);
-        (await office.Services.GetRequiredService<FirstDays>().AllAsync())["recognition"].ShouldBe(SampleRegister.Today.AddDays(1));
+        (await office.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"].ShouldBe(SampleRegister.Today.AddDays(1));
     }
 
     private sealed class Office(IReadOnlyDictionary<string, string?>? settings = null) : AnOffice

@@ -1,6 +1,8 @@
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.Timers;
 
 namespace Procedures.Api.Tests.Begin;
 
@@ -15,7 +17,7 @@ public sealed class FirstDayTests
         await using var host = await StartAsync();
         var recognition = host.Get<DefinitionStore>().Latest(Recognition)!;
         (await host.Get<DailyOpenings>().ForecastAsync(recognition, new(2026, 12, 18))).ShouldBe(1);
-        await host.Get<FirstDays>().SetAsync(Recognition, new(2026, 12, 18));
+        await host.Get<FirstDayStore>().SetAsync(Recognition, new(2026, 12, 18));
 
         (await host.MoveToAsync("2026-12-18T05:59")).Opened.ShouldBe(0);
         (await host.MoveToAsync("2026-12-18T06:00")).Opened.ShouldBe(1);
@@ -28,7 +30,7 @@ public sealed class FirstDayTests
     {
         await using var host = await StartAsync();
         (await host.MoveToAsync("2027-03-01T08:00")).Opened.ShouldBe(0);
-        (await host.Get<FirstDays>().AllAsync()).ShouldBeEmpty();
+        (await host.Get<FirstDayStore>().AllAsync()).ShouldBeEmpty();
     }
 
     private static async Task<TimersHost> StartAsync()

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Access;
-using Procedures.Api.Storage;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 using Procedures.Tests;
 

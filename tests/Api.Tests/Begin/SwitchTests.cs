@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 
@@ -59,7 +59,7 @@ public sealed class SwitchTests(SwitchTests.Office office) : IClassFixture<Switc
         await using var other = new AnOffice();
         await other.InitializeAsync();
         await other.Administrator.PostAsJsonAsync("/api/begin/switches", new { procedures = new[] { Procedure }, number = "12-QĐ/TU", date = "2026-12-01" }).ProblemAsync(422, "no-backup-key");
-        var definitions = other.Services.GetRequiredService<RegisterCache>().Current.Definitions;
+        var definitions = other.Services.GetRequiredService<ReferenceDataCache>().Current.Definitions;
         (definitions.IsOff(Procedure), definitions.Latest(Procedure), definitions.LatestDrawn(Procedure)?.Id).ShouldBe((true, null, Procedure));
         var told = await other.Administrator.PostAsJsonAsync($"/api/procedures/{Procedure}/simulate", new { scenario = new { given = new { clock = "2026-11-16", subject = new { official = 5 } }, steps = new[] { new { @do = "open", by = "inspection-officer@grassroots" } } } }).JsonAsync();
         told.GetProperty("refused").ValueKind.ShouldBe(JsonValueKind.Null, told.GetRawText());

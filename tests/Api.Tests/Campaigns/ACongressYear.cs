@@ -1,6 +1,6 @@
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Running;

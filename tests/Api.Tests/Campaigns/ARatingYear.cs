@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Access;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -58,7 +60,7 @@ internal sealed class ARatingYear(TimersHost host, CaseId id)
     public Viewer As(string role, OrganisationId organisation)
     {
         var post = TimersHost.Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
-        return Viewer.Of("", post.Person, "", post.Name, host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        return Viewer.Of("", post.Person, "", post.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
     }
 
     public async Task<BoardView> BoardAsync(string? procedure = null, OrganisationId? unit = null) =>

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -83,7 +84,7 @@ public sealed class AskingTests
     {
         await using var host = await TimersHost.StartAsync("2027-01-04T08:00");
         await AskAsync(host, DemoProvince.MainCell);
-        var path = host.Get<RegisterCache>().Current.Directory.PathAt(DemoProvince.Commune, host.Clock.Today);
+        var path = host.Get<ReferenceDataCache>().Current.Directory.PathAt(DemoProvince.Commune, host.Clock.Today);
         (await CaseTallies.ReadAsync(Read, new CaseTallyFact("consultation", path, new(2027, 1, 4)))).Count.ShouldBe(1);
         (await CaseTallies.ReadAsync(Read, new CaseTallyFact("consultation", path, new(2027, 1, 5)))).Count.ShouldBe(0);
         (await CaseTallies.ReadAsync(Read, new OverdueFact(path, new(2027, 1, 4)))).ShouldBe(0);

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Running;
 using Procedures.Steps;
@@ -35,7 +34,7 @@ internal sealed class ByExample(TimersHost host)
         var @case = await host.StateAsync(id);
         var item = @case.WorkItems.Values.Single(one => one.Step == step);
         var by = ActorOf(item);
-        var offer = await host.Get<CaseLooks>().OfferAsync(@case, item.Id, by);
+        var offer = await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, by);
         var data = Examples(offer, JsonSerializer.SerializeToNode(typed ?? new { })!.AsObject());
         var papers = offer.Step!.Dossier.ToImmutableSortedDictionary(line => line.Code, _ => new DossierTick(DossierState.Checked, null, null, null, null));
         return new CompleteWorkItem(item.Id, item.Version, outcome ?? (offer.FindsOutcome ? null : offer.Outcomes[0].Outcome.Id), data, papers, outcome is null ? null : "Lý do mẫu", null) { By = by };

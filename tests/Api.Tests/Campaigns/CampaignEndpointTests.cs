@@ -2,8 +2,8 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 

@@ -1,12 +1,17 @@
 using System.Globalization;
-using Procedures.Api.Access;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -367,7 +372,7 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.PlannedAsync(host);
-        var directory = host.Get<RegisterCache>().Current.Directory;
+        var directory = host.Get<ReferenceDataCache>().Current.Directory;
         var cells = directory.WithinAt(DemoProvince.Province, host.Clock.Today).Where(one => one != DemoProvince.TinyCell && OrganisationTypes.IsCell(directory.TypeAt(one, host.Clock.Today))).Order().ToArray();
         foreach (var cell in early.Select(at => cells[at]))
             (await host.Runner.OpenAsync(CampaignProcedures.Congress, new OpenCase(CaseIds.New(), cell, new Subject(Subject.OrganisationKind, null, cell, "Chi bộ"), CaseJson.Empty) { By = Actor.Clock })).ShouldBeOfType<RunResult.Done>();
@@ -420,7 +425,7 @@ public abstract class CampaignTests
         await using var host = await StartAsync(watch);
         var campaign = await ACampaign.PlannedAsync(host);
         await campaign.LaunchAsync();
-        var (launching, acts) = (host.Get<Launching>(), host.Get<CampaignActs>());
+        var (launching, acts) = (host.Get<Launching>(), host.Get<CampaignCommands>());
         launching.Block = 5;
         watch.Arm(2, () => acts.StopAsync(campaign.Province, campaign.Id, null, stop: true));
         (await launching.RunAsync()).ShouldBe(5);
@@ -438,7 +443,7 @@ public abstract class CampaignTests
     {
         await using var host = await StartAsync();
         var campaign = await ACampaign.LaunchedAsync(host);
-        var (acts, launching) = (host.Get<CampaignActs>(), host.Get<Launching>());
+        var (acts, launching) = (host.Get<CampaignCommands>(), host.Get<Launching>());
         (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), " ")).ShouldNotBeNull().Errors.Keys.ShouldBe(["reason"]);
         (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 1, 20), "Thử")).ShouldNotBeNull().Sentence.Vi.ShouldBe("Hạn của có lịch phải trước hạn của đã đại hội.");
         (await acts.MoveAsync(campaign.Province, campaign.Id, null, "held", new(2026, 7, 15), "Mưa lũ kéo dài.")).ShouldBeNull();
@@ -470,10 +475,10 @@ public abstract class CampaignTests
     private static async Task MoveCellAsync(TimersHost host, OrganisationId cell, OrganisationId to)
     {
         await host.Get<IStore>().WriteAsync([new Statement("update organisation_parents set parent = $2 where organisation = $1", Column.Int, Column.Int).With(cell, to), DefinitionStore.MoveVersion.With()]);
-        await host.Get<UnitPaths>().RewriteAsync(host.Clock.Today);
+        await host.Get<UnitPathStore>().RewriteAsync(host.Clock.Today);
     }
 
-    private static Task MoveAsync(TimersHost host, string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<Settings>());
+    private static Task MoveAsync(TimersHost host, string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
     private static string[] Errors(RunResult result) => [.. result.ShouldBeOfType<RunResult.Refused>().Refusal.Errors.SelectMany(error => error.Value).Select(text => text.Vi)];
 

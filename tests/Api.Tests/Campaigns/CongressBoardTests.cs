@@ -1,16 +1,17 @@
 using System.IO.Compression;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using Procedures.Api.Access;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Lists;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Portal.Campaigns;
-using Procedures.Api.Portal.Forms;
-using Procedures.Api.Portal.Inbox;
-using Procedures.Api.Seeds;
+using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.WorkItems.Inbox;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Campaigns;
@@ -31,10 +32,10 @@ public sealed class CongressBoardTests
         board.Save.ShouldBe("Lưu lịch");
         (await ShownAsync(DemoProvince.MainCell))[..2].ShouldBe([$"{ACongressYear.OfficialsOf(DemoProvince.MainCell).Length}", "20/06/2027"]);
 
-        var sheet = (await TypedCases.SheetAsync(await year.Campaign.ListAsync("all", officer), host.Get<Together>(), officer, Language.Vietnamese)).ShouldNotBeNull();
+        var sheet = (await TypedCases.SheetAsync(await year.Campaign.ListAsync("all", officer), host.Get<BulkCompletionQueries>(), officer, Language.Vietnamese)).ShouldNotBeNull();
         // the first by name is held before the pilot of the same commune, a third row is left as it is
         var form = FormOf(sheet, (DemoProvince.OneAccountCell, "10/04/2027", null), (DemoProvince.MainCell, "17/04/2027", "true"));
-        var (saved, errors) = await TypedCases.SaveAsync(sheet, form, host.Get<WorkItemActs>(), officer, Language.Vietnamese);
+        var (saved, errors) = await TypedCases.SaveAsync(sheet, form, host.Get<WorkItemCommands>(), officer, Language.Vietnamese);
 
         saved.ShouldBe(1);
         var name = sheet.Rows.Select(row => row.Item!.Case).Single(one => one.Organisation.Id == DemoProvince.OneAccountCell.Value).Subject.Name;
@@ -53,7 +54,7 @@ public sealed class CongressBoardTests
         (await year.Campaign.BoardAsync()).Plan.ShouldBeNull("nothing is planned yet");
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-04-17", pilot: true);
         await year.ScheduleAsync(DemoProvince.OneAccountCell, "2027-05-15");
-        await host.Clock.MoveToAsync(CaseClock.Parse("2027-04-20T08:00")!.Value, host.Get<Procedures.Api.Storage.Settings>());
+        await host.Clock.MoveToAsync(CaseClock.Parse("2027-04-20T08:00")!.Value, host.Get<SettingStore>());
 
         var board = await year.Campaign.BoardAsync();
         var plan = board.Plan.ShouldNotBeNull();
@@ -96,7 +97,7 @@ public sealed class CongressBoardTests
     }
 
     /// <summary>What a browser posts: all that stood in the table, and what was typed over it.</summary>
-    private static FormCollection FormOf(TogetherView sheet, params (OrganisationId Cell, string PlannedOn, string? Pilot)[] typed)
+    private static FormCollection FormOf(BulkCompletionView sheet, params (OrganisationId Cell, string PlannedOn, string? Pilot)[] typed)
     {
         var form = new Dictionary<string, StringValues>();
         foreach (var line in sheet.Lines)

@@ -1,8 +1,11 @@
 using Microsoft.EntityFrameworkCore;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -35,7 +38,7 @@ public sealed class CongressYearTests
         var year = await ACongressYear.LaunchedAsync(host);
         var @case = await year.OfAsync(DemoProvince.MainCell);
         var item = @case.WorkItems.Values.Single();
-        var prefill = (await host.Get<CaseLooks>().OfferAsync(@case, item.Id, TimersHost.Officer)).Prefill;
+        var prefill = (await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, TimersHost.Officer)).Prefill;
         (Of("termName"), Of("termUntil"), Of("termEnd"), Of("heldBy")).ShouldBe(("2027–2032", "2032-06-30", "2027-06-20", "2027-06-30"));
 
         string? Of(string field) => prefill.TryGetProperty(field, out var value) ? value.ToString() : null;
@@ -82,12 +85,12 @@ public sealed class CongressYearTests
             await year.BringAsync(cell, "congress");
             await year.DoAsync((await year.OfAsync(cell)).Id, "congress");
         }
-        var former = Leading(await host.Get<RegisterCache>().RefreshAsync(), host);
+        var former = Leading(await host.Get<ReferenceDataCache>().RefreshAsync(), host);
         await host.MoveToAsync("2027-05-15T19:00");
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell]) await year.BringAsync(cell, "result-report");
         await host.MoveToAsync("2027-05-24T08:00");
         foreach (var cell in (OrganisationId[])[DemoProvince.MainCell, DemoProvince.DelegatedCell]) await year.BringAsync(cell, "ratification-vote");
-        (await host.Get<MemberReads>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBe(new DateOnly(2027, 5, 15), "they lead, and wait for the ratification");
+        (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBe(new DateOnly(2027, 5, 15), "they lead, and wait for the ratification");
         var board = await year.Campaign.BoardAsync();
         board.Total.Done.ShouldBe(2);
         board.Structure.Select(column => column.Name).ShouldBe(["Có chi ủy", "Bí thư mới", "Nữ", "Dân tộc thiểu số", "Còn khuyết", "Phải bầu nhiều lần"]);
@@ -112,7 +115,7 @@ public sealed class CongressYearTests
         (await year.Campaign.ListAsync("undone.annulment")).Single().Organisation.Id.ShouldBe(DemoProvince.MainCell.Value);
         board.Structure.Zip(board.Total.Structure).Where(one => !one.First.IsOfPeople).ShouldAllBe(one => one.Second <= 1);
         board.Total.Structure[2].ShouldBe(inOther);
-        Leading(await host.Get<RegisterCache>().RefreshAsync(), host).ShouldBe(former, "those before lead until the next election");
+        Leading(await host.Get<ReferenceDataCache>().RefreshAsync(), host).ShouldBe(former, "those before lead until the next election");
         (await year.OfAsync(DemoProvince.MainCell)).Deadlines.Values.Single(deadline => deadline.Of == "congress.again").Due.ShouldBe(new DateOnly(2027, 7, 19));
 
         // the other is ratified five working days after its limit of 14 June
@@ -123,7 +126,7 @@ public sealed class CongressYearTests
         Errors(await year.TryAsync(other, "ratification", new { signedOn = "2027-06-21" })).Length.ShouldBe(1, "a reason is asked for");
         await year.DoAsync(other, "ratification", new { signedOn = "2027-06-21", breachReason = "Ban thường vụ họp muộn" });
         (await year.LateAsync("ratified"), (await year.Campaign.BoardAsync()).Total.Done).ShouldBe((1, 1));
-        (await host.Get<MemberReads>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBeNull();
+        (await host.Get<MemberStore>().UnratifiedAsync(DemoProvince.DelegatedCell)).ShouldBeNull();
     }
 
     [Fact]
@@ -146,7 +149,7 @@ public sealed class CongressYearTests
         await using var host = await StartAsync();
         var year = await ACongressYear.LaunchedAsync(host);
         await year.ScheduleAsync(DemoProvince.MainCell, "2027-06-12");
-        await host.Clock.MoveToAsync(CaseClock.Parse("2027-05-31T08:00")!.Value, host.Get<Settings>());
+        await host.Clock.MoveToAsync(CaseClock.Parse("2027-05-31T08:00")!.Value, host.Get<SettingStore>());
         await host.MoveToAsync("2027-07-02T08:00");
         (await RemindedAsync(TimersHost.Secretary)).ShouldBe([new(2027, 6, 2), new(2027, 6, 16), new(2027, 6, 23), new(2027, 6, 30), new(2027, 7, 1)]);
         (await RemindedAsync(TimersHost.As(Roles.CommitteeSecretary, DemoProvince.Commune))).ShouldBe([new(2027, 7, 1)]);
@@ -214,7 +217,7 @@ public sealed class CongressYearTests
         await year.ScheduleAsync(cell, "2027-05-15");
         var @case = await year.OfAsync(cell);
         var item = @case.WorkItems.Values.Single();
-        var prefill = (await host.Get<CaseLooks>().OfferAsync(@case, item.Id, new Actor(item.Assignees[0].Person, item.Assignees[0].Name, item.Assignees[0].Role, item.Assignees[0].Organisation))).Prefill;
+        var prefill = (await host.Get<CaseDryRun>().OfferAsync(@case, item.Id, new Actor(item.Assignees[0].Person, item.Assignees[0].Name, item.Assignees[0].Role, item.Assignees[0].Organisation))).Prefill;
         prefill.GetProperty("withCommittee").GetBoolean().ShouldBe(elects);
     }
 
@@ -223,7 +226,7 @@ public sealed class CongressYearTests
         (await year.OfAsync(cell)).Visits["elect-committee"].Record!.Value.GetProperty("elected").EnumerateArray().Count(one => Value.At(one, "sex").Print() == "Nữ");
 
     /// <summary>Secretary, deputy and committee of the main cell.</summary>
-    private static string[] Leading(Register register, TimersHost host) =>
+    private static string[] Leading(ReferenceData register, TimersHost host) =>
     [
         .. new[] { Roles.CellSecretary, Roles.CellDeputy }.SelectMany(role => register.Directory.PostAt(DemoProvince.MainCell, role, host.Clock.Today)).Select(post => $"{post.Role} {post.Person}"),
         .. register.Directory.Body(DemoProvince.MainCell, Bodies.CellCommittee, host.Clock.Today).Select(seat => $"{seat.Person}").Order(StringComparer.Ordinal),

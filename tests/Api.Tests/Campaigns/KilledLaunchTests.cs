@@ -1,7 +1,8 @@
 using System.Text.Json;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Faults;
 using Procedures.Tests;

@@ -1,8 +1,11 @@
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Ratings;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Ratings;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Ratings;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -64,11 +67,11 @@ public abstract class RatingCampaignTests
         (board.Total.Done, board.Total.Results[0], board.Total.Results[1], board.Total.Most[0], board.Total.Most[1]).ShouldBe((11, 2, 9, 2, null));
         (await year.ListAsync("result.excellent")).Select(row => row.Case).ShouldBe(cell.Take(2).Select(row => row.Id.ToString()), ignoreOrder: true);
 
-        var figures = new RatingFigures(new RatingReads(host.Get<IStore>()), host.Get<Views>());
+        var figures = new RatingFigures(new RatingStore(host.Get<IStore>()), host.Get<Views>());
         var counted = (await figures.OfAsync(year.Province, new RatingQuery(2026), RatingFigures.ByUnit, Language.Vietnamese)).ShouldNotBeNull();
         counted.Total.Rated.ShouldBe(11);
         counted.Grades.Zip(counted.Total.Grades, (grade, count) => (grade.Id, count.Count, count.Share)).Take(2).ShouldBe([("excellent", 2, "18,18 %"), ("good", 9, "81,81 %")]);
-        var lists = new RatingLists(new RatingReads(host.Get<IStore>()), figures, host.Get<Views>());
+        var lists = new RatingLists(new RatingStore(host.Get<IStore>()), figures, host.Get<Views>());
         (await lists.OfAsync(year.Province, new RatingQuery(2026, Unit: DemoProvince.MainCell.Value), "excellent", false, null, Language.Vietnamese)).ShouldNotBeNull().Items.Count.ShouldBe(2);
         await VerifyAsync(host);
     }
@@ -99,7 +102,7 @@ public abstract class RatingCampaignTests
         return count;
     }
 
-    private static Task MoveAsync(TimersHost host, string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<Settings>());
+    private static Task MoveAsync(TimersHost host, string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
     private static async Task VerifyAsync(TimersHost host)
     {

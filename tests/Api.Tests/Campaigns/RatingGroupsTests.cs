@@ -1,11 +1,13 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Ratings;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Ratings;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Ratings;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Column;
+using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Tests.Campaigns;
 
@@ -18,7 +20,7 @@ public sealed class RatingGroupsTests
     public async Task A_review_may_raise_somebody_over_the_places_of_his_group_and_the_figures_say_so()
     {
         await using var host = await TimersHost.StartAsync("2027-01-05T08:00");
-        var (store, directory, today) = (host.Get<IStore>(), host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        var (store, directory, today) = (host.Get<IStore>(), host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
         var path = directory.PathAt(DemoProvince.MainCell, today);
         PersonId[] people = [.. TimersHost.Demo.Members().Where(row => row.Record.State == MemberStates.Official).Select(row => row.Person).Distinct().Take(63)];
         Call Rated(PersonId person, string grade, string how, long? replaces) =>
@@ -27,7 +29,7 @@ public sealed class RatingGroupsTests
 
         var officer = TimersHost.As(Roles.OrganisationOfficer, DemoProvince.Commune);
         var viewer = Viewer.Of("", officer.Person!.Value, "", officer.Name, directory, today);
-        var figures = new RatingFigures(new RatingReads(store), host.Get<Views>());
+        var figures = new RatingFigures(new RatingStore(store), host.Get<Views>());
         async Task<string> StandsAsync() => (await figures.OfAsync(viewer, new RatingQuery(2026, Unit: DemoProvince.Commune.Value), RatingFigures.ByUnit, Language.Vietnamese)).ShouldNotBeNull().Groups.ShouldHaveSingleItem().Words;
         (await StandsAsync()).ShouldBe("Nhóm ngoài hệ thống chính trị: 12/12 chỉ tiêu xuất sắc (63 đồng chí từ Tốt trở lên)");
 

@@ -1,7 +1,7 @@
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
-using Procedures.Api.Storage.Tables;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Tests.Storage;
 using Procedures.Campaigns;
 using Procedures.Organisations;

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Documents;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Papers;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.Documents;
@@ -60,7 +61,7 @@ public sealed class PaperTests
         var folder = Path.Combine(Procedures.Tests.Repository.Root, "workflows", "templates");
         var texts = Directory.EnumerateFiles(folder, "*.html").ToDictionary(file => Path.GetFileNameWithoutExtension(file), File.ReadAllText);
         var drawn = Directory.EnumerateFiles(Path.GetDirectoryName(folder)!, "workflow.json", SearchOption.AllDirectories).Select(file => WorkflowDocument.Parse(File.ReadAllText(file)).ToDefinition());
-        var used = drawn.SelectMany(definition => definition.Papers).Select(paper => paper.Template).OfType<string>().Concat(texts.Values.SelectMany(text => Procedures.Papers.PaperTemplate.Read(text).Parts.Select(part => part.Name))).Append(Procedures.Papers.TemplateTexts.Plain).Append(Procedures.Api.Figures.Forms.HalfYearPapers.Template);
+        var used = drawn.SelectMany(definition => definition.Papers).Select(paper => paper.Template).OfType<string>().Concat(texts.Values.SelectMany(text => Procedures.Papers.PaperTemplate.Read(text).Parts.Select(part => part.Name))).Append(Procedures.Papers.TemplateTexts.Plain).Append(HalfYearPapers.Template);
         texts.Keys.Order().ShouldBe(used.Distinct().Order());
     }
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 

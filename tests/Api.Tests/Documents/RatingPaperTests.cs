@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Documents;
 
 namespace Procedures.Api.Tests.Documents;
 

@@ -1,9 +1,9 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Documents;
-using Procedures.Api.Mail;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Begin;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
@@ -28,7 +28,7 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
         html.ShouldContain("ĐẢNG CỘNG SẢN VIỆT NAM");
         var number = tried.Items("fields").Single(field => field.Text("path") == "cell-resolution.paper.number");
         (number.Text("name"), number.Text("example")).ShouldBe(("Số Nghị quyết của chi bộ đề nghị kết nạp đảng viên", "01-NQ/CB"));
-        office.Services.GetRequiredService<RegisterCache>().Current.Own.Standing("template", "admission-decision").ShouldBeEmpty();
+        office.Services.GetRequiredService<ReferenceDataCache>().Current.Own.Standing("template", "admission-decision").ShouldBeEmpty();
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
     {
         await office.Administrator.PostAsJsonAsync("/api/rules/template/redo-letter", Entered(new { html = "<h1>Thư của xã</h1>" })).JsonAsync();
         await office.Administrator.PostAsJsonAsync("/api/rules/template/redo-letter", new { from = "2027-06-01", shipped = true, reason = "Dùng lại bản chung" }).JsonAsync();
-        var (press, register) = (office.Services.GetRequiredService<PaperPress>(), office.Services.GetRequiredService<RegisterCache>().Current);
+        var (press, register) = (office.Services.GetRequiredService<PaperPress>(), office.Services.GetRequiredService<ReferenceDataCache>().Current);
         string On(int year, int month) => press.On(register.Own, new DateOnly(year, month, 15)).TextOf("redo-letter");
         On(2026, 12).ShouldBe(register.Shipped.Templates["redo-letter"]);
         On(2027, 1).ShouldBe("<h1>Thư của xã</h1>\n");
@@ -56,7 +56,7 @@ public sealed class TemplateTests(AnOffice office) : IClassFixture<AnOffice>
         var typed = await FilledAsync(Morning);
         var changed = typed.EnumerateObject().ToDictionary(text => text.Name, text => text.Name == "tasks" ? "Hôm nay có {count} việc" : text.Value.GetString());
         await office.Administrator.PostAsJsonAsync(Morning, Entered(changed)).JsonAsync();
-        var register = office.Services.GetRequiredService<RegisterCache>().Current;
+        var register = office.Services.GetRequiredService<ReferenceDataCache>().Current;
         register.Words("morning", new(2026, 12, 31), Language.Vietnamese).Say("tasks", ("count", 2)).ShouldBe("2 việc chờ đồng chí");
         register.Words("morning", new(2027, 1, 1), Language.Vietnamese).Say("tasks", ("count", 2)).ShouldBe("Hôm nay có 2 việc");
         register.Words("morning", new(2027, 1, 1), Language.English).Say("tasks", ("count", 2)).ShouldBe("2 tasks wait for you");

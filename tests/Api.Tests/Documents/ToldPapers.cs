@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Procedures.Api.Documents;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Own;
 using Procedures.Simulation;
@@ -12,7 +12,7 @@ namespace Procedures.Api.Tests.Documents;
 internal static class ToldPapers
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "workflows");
-    private static readonly RegisterFiles Files = new(Folder, null);
+    private static readonly ShippedFiles Files = new(Folder, null);
     private static readonly PaperType Press = new PaperPress(Files.Shipped).On(OwnLayer.Empty, default);
     private static readonly SimulationTables Tables = new(Files.Shipped.Competence, Files.Shipped.Rules, Files.Calendar);
 

@@ -3,7 +3,7 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
-using Procedures.Api.Documents.Word;
+using Procedures.Api.OfficeFiles.Word;
 
 namespace Procedures.Api.Tests.Documents;
 

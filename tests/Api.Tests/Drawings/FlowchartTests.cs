@@ -1,6 +1,6 @@
 using System.Globalization;
-using Procedures.Api.Drawings;
-using Procedures.Api.Portal.Icons;
+using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Portal.Shared.Icons;
 using Procedures.Definitions;
 using Procedures.Steps;
 using Procedures.Tests;

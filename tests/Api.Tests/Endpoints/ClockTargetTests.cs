@@ -1,4 +1,4 @@
-using Procedures.Api.Timers;
+using Procedures.Api.Host.Endpoints.Timers;
 
 namespace Procedures.Api.Tests.Endpoints;
 

@@ -1,7 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Organisations;
@@ -18,7 +20,7 @@ public sealed class DeadlineListTests(AHost host) : IClassFixture<AHost>
         using var folder = new TemporaryFolder();
         await using var watched = await FaultHost.StartAsync(FaultHost.Sqlite(folder.File("procedures.db")), counted);
         var queries = watched.Get<CaseQueries>();
-        var directory = watched.Get<RegisterCache>().Current.Directory;
+        var directory = watched.Get<ReferenceDataCache>().Current.Directory;
         var today = new DateOnly(2026, 1, 5);
         var viewer = Viewer.Of("", directory.Holders(Roles.CellSecretary, new OrganisationId(host.Cell), today)[0].Person, "", "", directory, today);
         async Task<(int Rows, int Cases, int Commands)> ListAsync(int size)
@@ -47,7 +49,7 @@ public sealed class DeadlineListTests(AHost host) : IClassFixture<AHost>
     [Fact]
     public async Task The_end_of_a_probation_comes_by_itself_and_is_never_late()
     {
-        var queries = host.Factory.Services.GetRequiredService<DeadlineReads>();
+        var queries = host.Factory.Services.GetRequiredService<DeadlineStore>();
         async Task<string[]> LateAsync(DateOnly today) => [.. (await queries.ListAsync(new ReadScope(default, ["/"], true), new DeadlineFilter(Late: true, Today: today, Size: 200))).Items.Where(row => row.Procedure == "recognition").Select(row => row.Of).Distinct()];
         (await LateAsync(new DateOnly(2027, 1, 10))).ShouldBe(["recognition.cell"]);
     }

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Storage;
 
 namespace Procedures.Api.Tests.Endpoints;

@@ -1,12 +1,17 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Organisations;
-using Procedures.Api.Ratings;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Ratings;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Infrastructure;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -37,7 +42,7 @@ public sealed class ACountedHost : IAsyncLifetime
 
     internal Viewer Holding(string role, OrganisationId organisation)
     {
-        var (directory, today) = (Host.Get<RegisterCache>().Current.Directory, Host.Get<CaseClock>().Today);
+        var (directory, today) = (Host.Get<ReferenceDataCache>().Current.Directory, Host.Get<CaseClock>().Today);
         var holder = directory.Holders(role, organisation, today)[0];
         return Viewer.Of("", holder.Person, "", holder.Name, directory, today);
     }
@@ -112,8 +117,8 @@ public sealed class AgendaCommandsTests(ACountedHost host) : IClassFixture<ACoun
     [Fact]
     public async Task A_meeting_with_much_on_its_agenda()
     {
-        var meeting = (await host.Host.Get<CaseReads>().ListAsync(ReadScope.Clock, new CaseFilter("cell-meeting", DemoProvince.MainCell, CaseStatus.Running))).Items[0].Id;
-        var item = (await host.Host.Get<CaseReads>().FindAsync(ReadScope.Clock, meeting))!.State.WorkItems.Keys.First();
+        var meeting = (await host.Host.Get<CaseStore>().ListAsync(ReadScope.Clock, new CaseFilter("cell-meeting", DemoProvince.MainCell, CaseStatus.Running))).Items[0].Id;
+        var item = (await host.Host.Get<CaseStore>().FindAsync(ReadScope.Clock, meeting))!.State.WorkItems.Keys.First();
         Task<(WorkItemView? Page, int Commands)> ReadAsync() => host.Counted.OfAsync(() => host.Host.Get<WorkItemQueries>().WorkItemAsync(host.Secretary, new WorkItemKey(meeting, item), Language.Vietnamese));
         await host.OpenAsync(1);
         var few = await ReadAsync();

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 
@@ -39,7 +40,7 @@ public sealed class MemberSanctionTests(AHost host) : IClassFixture<AHost>
     private async Task AddAsync(MemberRecord member, DateOnly from, DateOnly until, object values)
     {
         var services = host.Factory.Services;
-        var path = (await services.GetRequiredService<RegisterCache>().RefreshAsync()).Directory.PathAt(member.Cell, from);
+        var path = (await services.GetRequiredService<ReferenceDataCache>().RefreshAsync()).Directory.PathAt(member.Cell, from);
         await services.GetRequiredService<IStore>().WriteAsync([StepStatements.AddRecord.With(RecordKinds.Sanction, member.Id, null, path, from, until, services.GetRequiredService<CaseClock>().Now, "import", null, null, JsonSerializer.Serialize(values))]);
     }
 }

@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;

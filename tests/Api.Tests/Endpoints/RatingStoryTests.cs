@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;

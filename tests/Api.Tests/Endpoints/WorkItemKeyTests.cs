@@ -1,4 +1,4 @@
-using Procedures.Api.WorkItems;
+using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Tests.Endpoints;
 

@@ -3,7 +3,10 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Infrastructure;
 using Procedures.Running;
 using Procedures.Tests;
@@ -64,7 +67,7 @@ internal sealed class FaultHost : IAsyncDisposable
     }
 
     /// <summary>The number of the case's last entry; 0 when there is no such case.</summary>
-    public async Task<int> VersionAsync(string @case) => (await Get<CaseReads>().FindAsync(ReadScope.Clock, new CaseId(Guid.Parse(@case))))?.State.Version ?? 0;
+    public async Task<int> VersionAsync(string @case) => (await Get<CaseStore>().FindAsync(ReadScope.Clock, new CaseId(Guid.Parse(@case))))?.State.Version ?? 0;
 
     public Task<int> CountAsync(string sql) => CountAsync(Get<IStore>(), sql);
 

@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Faults;
 
 [assembly: HostingStartup(typeof(KillStartup))]

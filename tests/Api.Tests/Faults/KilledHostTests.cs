@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Procedures.Api.Storage;
-using Procedures.Api.Tests.Endpoints;
 using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Faults;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storage;
 using Procedures.Tests;

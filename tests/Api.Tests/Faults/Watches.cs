@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Faults;
 

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
-using Procedures.Api.Storage.Tables;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Tests.Imports;
 using Procedures.Campaigns;
 using Procedures.Organisations;
@@ -101,5 +102,5 @@ internal sealed class ABusyYear(Installation office)
         office.Store.WriteAsync([StepStatements.AddRecord.With(kind, null, of.Id, PathOf(of), Today.AddDays(-20), null, Now, "import", null, null, JsonSerializer.Serialize(values))]);
 
     private string PathOf(Organisation one) => office.Directory.PathAt(one.Id, Today);
-    private string VersionOf(string procedure) => office.Get<RegisterCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId;
+    private string VersionOf(string procedure) => office.Get<ReferenceDataCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId;
 }

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
-using Procedures.Api.Access;
-using Procedures.Api.Figures;
-using Procedures.Api.Storage;
-using Procedures.Api.Storage.Tables;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 
@@ -81,7 +81,7 @@ public sealed class BoardListTests(Installations installations) : IClassFixture<
     {
         var (path, query) = (address.Split('?')[0], QueryHelpers.ParseQuery(new Uri($"http://office{address}").Query));
         int Number(string name) => int.Parse(query[name].ToString(), CultureInfo.InvariantCulture);
-        if (path == "/members") return (await office.Get<MemberReads>().CountAsync(office.Administrator.ForReads(), new MemberFilter(new OrganisationId(Number("organisation")))), null);
+        if (path == "/members") return (await office.Get<MemberStore>().CountAsync(office.Administrator.ForReads(), new MemberFilter(new OrganisationId(Number("organisation")))), null);
         path.ShouldStartWith("/figures/list/");
         var (counted, view) = await ReadAsync(false);
         return (counted, view.Missing is null ? null : (await ReadAsync(true)).Lines);

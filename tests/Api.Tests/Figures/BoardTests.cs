@@ -1,8 +1,7 @@
-using Procedures.Api.Access;
-using Procedures.Api.Access.Users;
-using Procedures.Api.Figures;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Organisations;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Register;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Organisations;
@@ -97,7 +96,7 @@ public sealed class BoardTests(Installations installations) : IClassFixture<Inst
         await office.MoveToAsync(new(2027, 6, 30));
         await office.ImportAsync(ListKind.Members, "members-next-half-year.xlsx");
         var one = (await office.MembersAsync()).Values.First(member => member.State == MemberStates.Official);
-        (await office.Get<RegisterActs>().DoAsync(office.Administrator, new EditMember(one, one with { Sex = one.Sex == "male" ? "female" : "male" }, null, Reason: "Gõ nhầm"))).Refusal.ShouldBeNull();
+        (await office.Get<RegisterCommands>().DoAsync(office.Administrator, new EditMember(one, one with { Sex = one.Sex == "male" ? "female" : "male" }, null, Reason: "Gõ nhầm"))).Refusal.ShouldBeNull();
         (Line(await BoardAsync(office, "2026"), Figure.Members).N, Line(await BoardAsync(office, "2026"), Figure.Admitted).N).ShouldBe((42, 6), "both new ones joined on 19-11-2026");
         Line(await BoardAsync(office, "2027-H1"), Figure.Members).N.ShouldBe((await office.MembersAsync()).Count);
     }

@@ -1,7 +1,9 @@
-using Procedures.Api.Cases;
-using Procedures.Api.Figures;
-using Procedures.Api.Meetings;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Meetings;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Meetings;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Organisations;
@@ -31,11 +33,11 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         }
         foreach (var cell in cells) await MeetAsync(office, cell, "thematic-meeting", "2026-Q3", Held);
 
-        var counts = await office.Get<FigureReads>().MeetingsAsync("/", FigurePeriod.Year(2026), today, default);
+        var counts = await office.Get<FigureStore>().MeetingsAsync("/", FigurePeriod.Year(2026), today, default);
         counts.Keeping.ShouldBe(new(1, 2));
         (counts.Month?.Id, counts.Met, counts.Pausing).ShouldBe(("2026-10", new FigureNumber(3, 4), 1));
 
-        var page = await new MeetingFigures(office.Get<MeetingReads>(), office.Get<RegisterCache>(), office.Get<Views>()).OfAsync(office.Administrator, 2026, Language.Vietnamese);
+        var page = await new MeetingFigures(office.Get<MeetingStore>(), office.Get<ReferenceDataCache>(), office.Get<Views>()).OfAsync(office.Administrator, 2026, Language.Vietnamese);
         (page.Keeping.Part, page.Keeping.Whole).ShouldBe((1, 2));
     }
 
@@ -43,7 +45,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
     public async Task Where_no_cell_has_a_case_nobody_says_that_none_has_met()
     {
         await using var office = await installations.WithOrganisationsAsync();
-        var counts = await office.Get<FigureReads>().MeetingsAsync("/", FigurePeriod.Year(2026), office.Get<CaseClock>().Today, default);
+        var counts = await office.Get<FigureStore>().MeetingsAsync("/", FigurePeriod.Year(2026), office.Get<CaseClock>().Today, default);
         (counts.Keeping.IsKnown, counts.Met.IsKnown, counts.Month).ShouldBe((false, false, null));
     }
 
@@ -52,7 +54,7 @@ public sealed class CellMeetingCountsTests(Installations installations) : IClass
         var (at, id) = (office.Get<CaseClock>().Now, CaseIds.New());
         return office.Store.WriteAsync(
         [
-            StepStatements.InsertCase.With(id, $"SH-{id}", procedure, office.Get<RegisterCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId, cell.Id, office.Directory.PathAt(cell.Id, at.Day), Subject.OrganisationKind, null, cell.Name, "",
+            StepStatements.InsertCase.With(id, $"SH-{id}", procedure, office.Get<ReferenceDataCache>().Current.Definitions.LatestDrawn(procedure)!.VersionId, cell.Id, office.Directory.PathAt(cell.Id, at.Day), Subject.OrganisationKind, null, cell.Name, "",
                 0, CaseStatus.Finished, outcome, at, at, 1, 0, new byte[32], null, null, period, null, null),
         ]);
     }

@@ -1,4 +1,4 @@
-using Procedures.Api.Figures.Forms;
+using Procedures.Api.Application.Figures.Forms;
 
 namespace Procedures.Api.Tests.Figures;
 

@@ -1,11 +1,10 @@
 using ClosedXML.Excel;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Figures;
-using Procedures.Api.Figures.Forms;
-using Procedures.Api.Figures.Locks;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Organisations;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Figures.Locks;
+using Procedures.Api.Application.Register;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Figures;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
@@ -58,7 +57,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     {
         await using var office = await LockedAsync();
         var one = (await office.MembersAsync()).Values.First(member => member.Sex == "male");
-        (await office.Get<RegisterActs>().DoAsync(office.Administrator, new EditMember(one, one with { Sex = "female" }, null, Reason: "Gõ nhầm"))).Refusal.ShouldBeNull();
+        (await office.Get<RegisterCommands>().DoAsync(office.Administrator, new EditMember(one, one with { Sex = "female" }, null, Reason: "Gõ nhầm"))).Refusal.ShouldBeNull();
         var women = (await FormsAsync(office)).Forms[2].Lines.Single(line => line.Figure == "members.women");
         (women.Now, women.Later).ShouldBe((20, 1));
     }
@@ -88,21 +87,21 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     public async Task Nobody_locks_twice_and_what_was_locked_by_mistake_is_opened_until_the_one_above_has_locked()
     {
         await using var office = await LockedAsync();
-        var (acts, root) = (office.Get<LockActs>(), office.Directory.Root);
+        var (acts, root) = (office.Get<LockCommands>(), office.Directory.Root);
         (await acts.LockAsync(office.Administrator, root, Year, false)).Refusal!.Code.ShouldBe("locked");
         var commune = office.Directory.ChildrenAt(root, Year.Last).First();
         (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người")).ShouldNotBeNull().Code.ShouldBe("built-on");
         (await acts.ReopenAsync(office.Administrator, root, Year, "")).ShouldNotBeNull().Code.ShouldBe("required");
         (await acts.ReopenAsync(office.Administrator, root, Year, "Thiếu một người")).ShouldBeNull();
         (await acts.ReopenAsync(office.Administrator, commune, Year, "Thiếu một người")).ShouldBeNull();
-        (await office.Get<FigureLocks>().BelowAsync(root, Year)).ShouldBe((1, 2));
+        (await office.Get<FigureLockStore>().BelowAsync(root, Year)).ShouldBe((1, 2));
     }
 
     [Fact]
     public async Task Two_who_lock_at_once_lock_once()
     {
         await using var office = await ReadyAsync();
-        var done = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(() => office.Get<LockActs>().LockAsync(office.Administrator, office.Directory.Root, Year, true))));
+        var done = await Task.WhenAll(Enumerable.Range(0, 2).Select(_ => Task.Run(() => office.Get<LockCommands>().LockAsync(office.Administrator, office.Directory.Root, Year, true))));
         done.Select(one => (one.Units, one.Refusal?.Code)).ShouldBe([(3, null), (0, "locked")], ignoreOrder: true);
     }
 
@@ -128,7 +127,7 @@ public sealed class FormScenarioTests(Installations installations) : IClassFixtu
     private async Task<Installation> LockedAsync()
     {
         var office = await ReadyAsync();
-        (await office.Get<LockActs>().LockAsync(office.Administrator, office.Directory.Root, Year, true)).ShouldBe((3, null));
+        (await office.Get<LockCommands>().LockAsync(office.Administrator, office.Directory.Root, Year, true)).ShouldBe((3, null));
         return office;
     }
 }

@@ -1,5 +1,5 @@
-using Procedures.Api.Cases;
-using Procedures.Api.Figures;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Running;
@@ -29,5 +29,5 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
     }
 
     private static async Task<FigureNumber> CountAsync(Installation office, int year) =>
-        FigureCases.NumberOf(Figure.Proposals, (await office.Get<FigureCases>().OfAsync("/", FigurePeriod.Year(year), office.Get<CaseClock>().Today, Figure.Proposals))[Figure.Proposals]);
+        FigureCaseStore.NumberOf(Figure.Proposals, (await office.Get<FigureCaseStore>().OfAsync("/", FigurePeriod.Year(year), office.Get<CaseClock>().Today, Figure.Proposals))[Figure.Proposals]);
 }

@@ -1,9 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Cases;
-using Procedures.Api.Http;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Organisations;
@@ -43,7 +44,7 @@ public sealed class EarlierFormatTests(PostgresServer postgres)
             await EveryCaseIsReadAsync(host);
             (await Faults.FaultHost.CountAsync(host.Factory.Services.GetRequiredService<IStore>(), "select count(*) from open_subjects join openings using (procedure, subject_key)")).ShouldBe(0, "one row says that a period has its case");
             // what opened by itself goes on
-            (await host.Factory.Services.GetRequiredService<FirstDays>().AllAsync())["recognition"].ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
+            (await host.Factory.Services.GetRequiredService<FirstDayStore>().AllAsync())["recognition"].ShouldBeLessThanOrEqualTo(host.Factory.Services.GetRequiredService<CaseClock>().Today);
             await WorkGoesOnAsync(host);
             await VerifiesAsync(host);
         }

@@ -2,7 +2,8 @@ using System.Globalization;
 using FsCheck;
 using FsCheck.Fluent;
 using Microsoft.FSharp.Core;
-using Procedures.Api.Imports.Reading;
+using Procedures.Api.OfficeFiles.Csv;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Imports;

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using System.Text;
-using Procedures.Api.Imports.Reading;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;

@@ -1,6 +1,7 @@
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Imports;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;

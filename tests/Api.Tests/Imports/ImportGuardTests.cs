@@ -1,9 +1,10 @@
 using System.IO.Compression;
 using System.Net;
 using System.Text;
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Imports;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Imports;
@@ -45,7 +46,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     public async Task Scenario_18_of_what_is_no_list_nothing_is_kept()
     {
         await using var office = await installations.EmptyAsync();
-        var (_, empty) = await office.Get<ImportActs>().UploadAsync(office.Administrator, ListKind.Members, new MemoryStream(), "trong.xlsx");
+        var (_, empty) = await office.Get<ImportCommands>().UploadAsync(office.Administrator, ListKind.Members, new MemoryStream(), "trong.xlsx");
         empty!.Sentence.Vi.ShouldBe("Tệp này không có bảng dữ liệu.");
         var picture = await office.ReadAsync(ListKind.Members, new MemoryStream([0xFF, 0xD8, 0xFF, 0xE0, 0, 16, (byte)'J', (byte)'F', (byte)'I', (byte)'F', 0]), "anh.xlsx");
         picture.State.ShouldBe(ImportStates.Refused);
@@ -92,7 +93,7 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
             "Người Mẫu Một;01/02/1980;Chi bộ thôn 3;03/02/2005;03/02/2006;099080900999"), "hai-dong.xlsx");
         (import.Counts.Conflict, import.ToWrite).ShouldBe((2, 0));
         var rows = await office.RowsAsync(import, RowState.Conflict);
-        await office.Get<ImportActs>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [rows[0].Place] = "keep", [rows[1].Place] = "follow" });
+        await office.Get<ImportCommands>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [rows[0].Place] = "keep", [rows[1].Place] = "follow" });
         await office.ConfirmAsync(import);
         office.Directory.NameOf((await office.MembersAsync())["Người Mẫu Một"].Cell).ShouldBe("Chi bộ thôn 3");
     }
@@ -102,10 +103,10 @@ public sealed class ImportGuardTests(Installations installations) : IClassFixtur
     {
         await using var office = await installations.WithOrganisationsAsync();
         var import = await office.ReadAsync(ListKind.Members, "members.xlsx");
-        (await office.Get<ImportActs>().LeaveAsync(office.Administrator, import.Number)).ShouldBeNull();
+        (await office.Get<ImportCommands>().LeaveAsync(office.Administrator, import.Number)).ShouldBeNull();
         (await FilesAsync(office)).ShouldBe(0);
         (await office.RowsAsync(import, RowState.New)).ShouldBeEmpty();
-        (await office.Get<ImportActs>().ConfirmAsync(office.Administrator, import.Number)).Refusal!.Code.ShouldBe("import-over");
+        (await office.Get<ImportCommands>().ConfirmAsync(office.Administrator, import.Number)).Refusal!.Code.ShouldBe("import-over");
     }
 
     private static async Task<int> FilesAsync(Installation office)

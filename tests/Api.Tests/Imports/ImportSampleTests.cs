@@ -1,6 +1,7 @@
 using System.Text.Json;
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
@@ -104,7 +105,7 @@ public sealed class ImportSampleTests(Installations installations) : IClassFixtu
 
             DateOnly? Day(string name) => Text(name) is { } text ? DateOnly.Parse(text) : null;
         }
-        var posts = await ImportLines.OfferedPostsAsync(office.Store);
+        var posts = await ImportLineStore.OfferedPostsAsync(office.Store);
         posts.Length.ShouldBe(12);
         posts.ShouldAllBe(post => post.Role == Roles.CellSecretary || post.Role == Roles.CellDeputy);
     }

@@ -1,19 +1,24 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access;
-using Procedures.Api.Access.Users;
-using Procedures.Api.Cases;
-using Procedures.Api.Figures;
-using Procedures.Api.Figures.Forms;
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Lists;
-using Procedures.Api.Organisations;
-using Procedures.Api.Ratings;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Endpoints.Figures;
+using Procedures.Api.Host.Endpoints.Ratings;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage;
-using Procedures.Api.Timers;
-using Procedures.Api.WorkItems;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;
@@ -29,7 +34,7 @@ public sealed class Installation : IAsyncDisposable
 
     public T Get<T>() where T : notnull => services.GetRequiredService<T>();
     internal IStore Store => Get<IStore>();
-    public OrganisationDirectory Directory => Get<RegisterCache>().Current.Directory;
+    public OrganisationDirectory Directory => Get<ReferenceDataCache>().Current.Directory;
     public Viewer Administrator => ViewerOf("quantri");
 
     /// <param name="today">the day of the case clock, when the database is new</param>
@@ -44,17 +49,17 @@ public sealed class Installation : IAsyncDisposable
         await provider.PrepareStorageAsync();
         var made = new Installation(provider);
         if (made.Directory.AllPosts.Any()) return made;
-        (await provider.GetRequiredService<UserActs>().CreateFirstAdministratorAsync("quantri", "Trần Thị Bình")).Refusal.ShouldBeNull();
+        (await provider.GetRequiredService<UserCommands>().CreateFirstAdministratorAsync("quantri", "Trần Thị Bình")).Refusal.ShouldBeNull();
         return made;
     }
 
     public Viewer ViewerOf(string userName)
     {
-        var account = Get<Accounts>().FindAsync(userName).GetAwaiter().GetResult()!;
+        var account = Get<AccountStore>().FindAsync(userName).GetAwaiter().GetResult()!;
         return Viewer.Of(account.UserName, account.Person, account.UserName, account.Name, Directory, Get<CaseClock>().Today);
     }
 
-    public Task MoveToAsync(DateOnly day) => Get<CaseClock>().MoveToAsync(Instant.StartOf(day) + TimeSpan.FromHours(8), Get<Settings>());
+    public Task MoveToAsync(DateOnly day) => Get<CaseClock>().MoveToAsync(Instant.StartOf(day) + TimeSpan.FromHours(8), Get<SettingStore>());
 
     /// <summary>Uploads a sample and reads it, as the host does in the background.</summary>
     public async Task<ImportView> ReadAsync(ListKind kind, string sample, params (string Question, string Answer)[] answers)
@@ -65,12 +70,12 @@ public sealed class Installation : IAsyncDisposable
 
     public async Task<ImportView> ReadAsync(ListKind kind, Stream content, string name, params (string Question, string Answer)[] answers)
     {
-        var (number, refusal) = await Get<ImportActs>().UploadAsync(Administrator, kind, content, name);
+        var (number, refusal) = await Get<ImportCommands>().UploadAsync(Administrator, kind, content, name);
         refusal.ShouldBeNull(refusal?.Sentence.Vi);
         await Get<ImportReader>().RunAsync(default);
         if (answers.Length > 0)
         {
-            (await Get<ImportActs>().AnswerAsync(Administrator, number, answers.ToDictionary(one => one.Question, one => one.Answer))).ShouldBeNull();
+            (await Get<ImportCommands>().AnswerAsync(Administrator, number, answers.ToDictionary(one => one.Question, one => one.Answer))).ShouldBeNull();
             await Get<ImportReader>().RunAsync(default);
         }
         return await ViewAsync(number);
@@ -80,7 +85,7 @@ public sealed class Installation : IAsyncDisposable
 
     public async Task<ImportView> ConfirmAsync(ImportView import)
     {
-        var (_, refusal) = await Get<ImportActs>().ConfirmAsync(Administrator, import.Number);
+        var (_, refusal) = await Get<ImportCommands>().ConfirmAsync(Administrator, import.Number);
         refusal.ShouldBeNull(refusal?.Sentence.Vi);
         return await ViewAsync(import.Number);
     }
@@ -94,7 +99,7 @@ public sealed class Installation : IAsyncDisposable
     public async Task<Dictionary<string, MemberRecord>> MembersAsync()
     {
         var members = new Dictionary<string, MemberRecord>();
-        var reads = Get<MemberReads>();
+        var reads = Get<MemberStore>();
         foreach (var row in (await reads.ListAsync(ReadScope.Clock with { UnitPaths = ["/"] }, new MemberFilter(Size: 200))).Items)
             members.Add(row.Name, (await reads.FindAsync(ReadScope.Clock, row.Person, Get<CaseClock>().Today))!.Record);
         return members;

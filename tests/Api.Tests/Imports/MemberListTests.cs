@@ -1,9 +1,11 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Imports.Writing;
-using Procedures.Api.Lists;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;
@@ -50,7 +52,7 @@ public sealed class MemberListTests(Installations installations) : IClassFixture
         Texts(path).ShouldNotContain("Số thẻ đảng viên");
 
         (await office.Get<TakenLists>().WriteAsync(secretary, MemberList.Members, new([new("organisation", $"{other}")]), null, Language.Vietnamese, Stream.Null)).Refusal!.Code.ShouldBe("not-found");
-        var told = (await new UserReads(office.Store, office.Get<RegisterCache>(), office.Get<CaseClock>()).ProtocolAsync()).Items[0];
+        var told = (await new UserStore(office.Store, office.Get<ReferenceDataCache>(), office.Get<CaseClock>()).ProtocolAsync()).Items[0];
         (told.Act, told.OtherName, told.ByName, told.Detail).ShouldBe(("list-exported", "danh sách đảng viên", "Trần Thị Bình", "Chi bộ thôn 2; 6 đảng viên"));
     }
 

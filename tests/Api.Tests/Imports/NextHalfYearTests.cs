@@ -1,7 +1,8 @@
-using Procedures.Api.Access.Users;
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Imports;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
@@ -66,7 +67,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         await using var _ = office;
         var renamed = (await office.RowsAsync(import, RowState.Conflict))[0];
         renamed.Choices.Select(choice => choice.Id).ShouldBe(["keep", "follow"]);
-        (await office.Get<ImportActs>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [renamed.Place] = "follow" })).ShouldBeNull();
+        (await office.Get<ImportCommands>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [renamed.Place] = "follow" })).ShouldBeNull();
         (await office.ViewAsync(import.Number)).ToWrite.ShouldBe(6);
         await office.ConfirmAsync(import);
         (await office.MembersAsync()).ShouldContainKey("Tạ Thị Mẫu 0020");
@@ -79,7 +80,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         await using var _ = office;
         var before = await office.MembersAsync();
         await office.ConfirmAsync(import);
-        (await office.Get<ImportActs>().UndoAsync(office.Administrator, import.Number)).Refusal.ShouldBeNull();
+        (await office.Get<ImportCommands>().UndoAsync(office.Administrator, import.Number)).Refusal.ShouldBeNull();
         var undone = await office.ViewAsync(import.Number);
         (undone.State, undone.Outcome!.TakenBack, undone.Outcome.KeptCount).ShouldBe((ImportStates.Undone, 5, 0));
         (await office.MembersAsync()).ShouldBe(before, ignoreOrder: true);
@@ -94,8 +95,8 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         await using var _ = office;
         await office.ConfirmAsync(import);
         var (newcomer, cell) = (await office.MembersAsync()).Values.Where(one => one.Name.EndsWith("41", StringComparison.Ordinal)).Select(one => (one.Id, one.Cell)).Single();
-        (await office.Get<UserActs>().DoAsync(ActingUser.Of(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, Then))).Refusal.ShouldBeNull();
-        await office.Get<ImportActs>().UndoAsync(office.Administrator, import.Number);
+        (await office.Get<UserCommands>().DoAsync(ActingUser.Of(office.Administrator), new GivePost(newcomer, Roles.Teller, cell, Then))).Refusal.ShouldBeNull();
+        await office.Get<ImportCommands>().UndoAsync(office.Administrator, import.Number);
         var undone = (await office.ViewAsync(import.Number)).Outcome!;
         (undone.TakenBack, undone.KeptCount).ShouldBe((4, 1));
         undone.Kept.ShouldHaveSingleItem().ShouldEndWith("41");
@@ -108,7 +109,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var (office, import) = await ReadAsync();
         await using var _ = office;
         var person = (await office.MembersAsync())["Đặng Thị Mẫu 0012"];
-        var other = new MemberRow(person with { MemberNumber = "900012-X" }, Then, null, office.Get<Procedures.Api.Cases.CaseClock>().Now, "act 99");
+        var other = new MemberRow(person with { MemberNumber = "900012-X" }, Then, null, office.Get<CaseClock>().Now, "act 99");
         await office.Store.WriteAsync([StepRows.MemberCall(other)]);
         var done = await office.ConfirmAsync(import);
         (done.Outcome!.Written, done.Outcome.Late, done.Counts.Conflict).ShouldBe((4, 1, 3));
@@ -121,12 +122,12 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var office = await installations.WithMembersAsync();
         await using var _ = office;
         var deputy = (await office.MembersAsync())["Bùi Thị Mẫu 0010"];
-        await office.Get<UserActs>().DoAsync(ActingUser.Of(office.Administrator), new GivePost(deputy.Id, Roles.CellDeputy, deputy.Cell, Samples.Today));
+        await office.Get<UserCommands>().DoAsync(ActingUser.Of(office.Administrator), new GivePost(deputy.Id, Roles.CellDeputy, deputy.Cell, Samples.Today));
         await office.MoveToAsync(Then);
         var import = await office.ReadAsync(ListKind.Members, File);
         var asked = import.Posts.ShouldHaveSingleItem();
         asked.Words.ShouldContain("phó bí thư chi bộ");
-        await office.Get<ImportActs>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [asked.Id] = "end" });
+        await office.Get<ImportCommands>().AnswerAsync(office.Administrator, import.Number, new Dictionary<string, string> { [asked.Id] = "end" });
         await office.ConfirmAsync(import);
         office.Directory.AllPostsOf(deputy.Id).ShouldHaveSingleItem().To.ShouldBe(Then.AddDays(-1));
     }
@@ -137,7 +138,7 @@ public sealed class NextHalfYearTests(Installations installations) : IClassFixtu
         var (office, import) = await ReadAsync();
         await using var _ = office;
         using var errors = new MemoryStream();
-        (await office.Get<ImportActs>().WriteErrorsAsync(office.Administrator, import.Number, errors, Language.Vietnamese)).ShouldBeTrue();
+        (await office.Get<ImportCommands>().WriteErrorsAsync(office.Administrator, import.Number, errors, Language.Vietnamese)).ShouldBeTrue();
         errors.Position = 0;
         var again = await office.ReadAsync(ListKind.Members, errors, "dong-loi.xlsx");
         (again.Counts.Error, again.Lines).ShouldBe((3, 3));

@@ -1,5 +1,6 @@
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Lists;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;
 

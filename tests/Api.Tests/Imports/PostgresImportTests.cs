@@ -1,6 +1,6 @@
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Imports;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;
 
@@ -25,7 +25,7 @@ public sealed class PostgresImportTests(PostgresServer server)
         next.Counts.ShouldBe(new ImportCounts(New: 2, Changed: 3, Same: 30, Conflict: 2, Error: 3, Skipped: 1, Missing: 3));
         (await office.ConfirmAsync(next)).Outcome!.Written.ShouldBe(5);
         (await office.MembersAsync()).Count.ShouldBe(42);
-        (await office.Get<ImportActs>().UndoAsync(office.Administrator, next.Number)).Refusal.ShouldBeNull();
+        (await office.Get<ImportCommands>().UndoAsync(office.Administrator, next.Number)).Refusal.ShouldBeNull();
         (await office.MembersAsync()).ShouldBe(before, ignoreOrder: true);
         (await office.RowsAsync(next, RowState.New)).Length.ShouldBe(2);
     }

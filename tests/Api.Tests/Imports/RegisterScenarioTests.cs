@@ -1,8 +1,9 @@
-using Procedures.Api.Cases;
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Storage;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Setup;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
@@ -22,10 +23,10 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
         (members.Values.Count(one => one.State == MemberStates.Official), members.Values.Count(one => one.State == MemberStates.Probationary)).ShouldBe((36, 4));
 
         var first = Samples.Today.AddDays(1);
-        await office.Get<FirstDays>().SetAsync("recognition", first);
+        await office.Get<FirstDayStore>().SetAsync("recognition", first);
         await office.MoveToAsync(first);
         (await office.Get<DailyOpenings>().RunDueAsync(office.Get<CaseClock>().Now)).ShouldBe(1);
-        (await office.Get<CaseReads>().ListAsync(ReadScope.Clock, new CaseFilter(Size: 10))).Items.ShouldHaveSingleItem().SubjectName.ShouldBe("Lê Thị Mẫu 0014");
+        (await office.Get<CaseStore>().ListAsync(ReadScope.Clock, new CaseFilter(Size: 10))).Items.ShouldHaveSingleItem().SubjectName.ShouldBe("Lê Thị Mẫu 0014");
     }
 
     [Fact]

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Procedures.Api.Imports.Reading;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Imports;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Imports.Reading;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 using Procedures.Tests;
 

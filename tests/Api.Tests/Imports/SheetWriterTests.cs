@@ -3,9 +3,8 @@ using System.Xml.Linq;
 using FsCheck;
 using FsCheck.Fluent;
 using Microsoft.FSharp.Core;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Imports.Writing;
-using Procedures.Api.Lists;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 using Procedures.Tests;
 

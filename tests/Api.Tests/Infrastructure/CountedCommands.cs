@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Microsoft.EntityFrameworkCore.Diagnostics;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Infrastructure;
 

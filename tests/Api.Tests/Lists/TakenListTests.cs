@@ -1,9 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Cases;
-using Procedures.Api.Lists;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Organisations;
@@ -85,8 +86,8 @@ public sealed class TakenListTests(AHost host) : IClassFixture<AHost>
         var (store, clock) = (host.Factory.Services.GetRequiredService<IStore>(), host.Factory.Services.GetRequiredService<CaseClock>());
         async Task TakenAsync(int person, string name, int people) => await store.RunAsync(async session =>
         {
-            var number = await Protocol.NextAsync(session);
-            await session.CommitAsync([Protocol.Adding(number, clock.Now, new PersonId(person), name, TakenLists.Act, new(Other: "danh sách đảng viên", People: people))]);
+            var number = await AuditLog.NextAsync(session);
+            await session.CommitAsync([AuditLog.Adding(number, clock.Now, new PersonId(person), name, TakenLists.Act, new(Other: "danh sách đảng viên", People: people))]);
             return number;
         }, alone: true);
         await TakenAsync(901, "Người tải nhiều", 15_000);

@@ -1,7 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Procedures.Api.Mail;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Tests.Mail;
 

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Configuration;
-using Procedures.Api.Mail;
+using Procedures.Api.Application.Mail;
 
 namespace Procedures.Api.Tests.Mail;
 

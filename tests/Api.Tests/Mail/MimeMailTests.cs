@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using MimeKit;
-using Procedures.Api.Mail;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Tests.Mail;
 

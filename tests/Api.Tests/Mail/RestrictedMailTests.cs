@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
-using Procedures.Api.Mail;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.Mail;

@@ -1,4 +1,4 @@
-using Procedures.Api.Mail;
+using Procedures.Api.Application.Mail.Smtp;
 
 namespace Procedures.Api.Tests.Mail;
 

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Mail;
+using Procedures.Api.Application.Mail;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;

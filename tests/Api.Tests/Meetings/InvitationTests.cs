@@ -1,6 +1,6 @@
 using Ical.Net;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Timers;
 using Procedures.Running;
 using Procedures.Steps;
@@ -16,7 +16,7 @@ public sealed class InvitationTests
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync("2026-01-20T08:00", server.Settings());
-        await host.Get<FirstDays>().SetAsync("cell-meeting", host.Clock.Today);
+        await host.Get<FirstDayStore>().SetAsync("cell-meeting", host.Clock.Today);
         await host.MoveToAsync("2026-01-26T08:00");
         var meeting = await MeetingAsync(host);
         server.Mails.SelectMany(mail => mail.Parts).ShouldNotContain(part => part.Type == "text/calendar");

@@ -1,7 +1,7 @@
 using Ical.Net;
 using Ical.Net.CalendarComponents;
-using Procedures.Api.Mail;
-using Procedures.Api.Meetings;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Meetings;
 using Calendar = Ical.Net.Calendar;
 
 namespace Procedures.Api.Tests.Meetings;

@@ -1,4 +1,4 @@
-using Procedures.Api.Operation;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Tests.Operation;
 

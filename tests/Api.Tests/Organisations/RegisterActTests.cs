@@ -1,14 +1,20 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Organisations;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storage;
-using Procedures.Api.Timers;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Organisations;
@@ -116,14 +122,14 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
     [Fact]
     public async Task A_merged_cell_hands_its_members_and_open_cases_to_the_other()
     {
-        using var rerouting = new Rerouting(store.Runner, store.Get<RegisterCache>(), store.Get<Reroutings>(), store.Get<Schedules>(), store.Get<UnitPaths>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance);
-        var acts = new RegisterActs(store.Store, store.Get<RegisterCache>(), store.Get<CaseClock>(), store.Looks, rerouting,
-            new CampaignFollowing(store.Store, store.Runner, store.Looks, store.Get<RegisterCache>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance));
+        using var rerouting = new Rerouting(store.Runner, store.Get<ReferenceDataCache>(), store.Get<ReroutingStore>(), store.Get<ScheduleStore>(), store.Get<UnitPathStore>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance);
+        var acts = new RegisterCommands(store.Store, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), store.Looks, rerouting,
+            new CampaignFollowing(store.Store, store.Runner, store.Looks, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance));
         var holder = StoreUnderTest.Holder(Roles.ProvincialOrganisationOfficer, store.Directory.Root);
         var officer = Viewer.Of("", holder.Person, "", holder.Name, store.Directory, DemoProvince.Start);
         var @case = await store.OpenAsync();
         var (from, into) = (StoreUnderTest.Cell, store.Directory.ChildrenAt(DemoProvince.MainCommittee, DemoProvince.Start).First(id => id != StoreUnderTest.Cell && OrganisationTypes.IsCell(store.Directory.TypeAt(id, DemoProvince.Start))));
-        var members = store.Get<MemberReads>();
+        var members = store.Get<MemberStore>();
         var (before, there) = (await members.CountAsync(from), await members.CountAsync(into));
 
         var act = new EndOrganisation(from, DemoProvince.Start.AddDays(-1), into);
@@ -131,7 +137,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
         (await acts.DoAsync(officer, act)).Refusal.ShouldBeNull();
 
         (await members.CountAsync(from), await members.CountAsync(into)).ShouldBe((0, before + there));
-        (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.State.Organisation.ShouldBe(into);
+        (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State.Organisation.ShouldBe(into);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 }

@@ -1,5 +1,5 @@
-using Procedures.Api.Organisations;
-using Procedures.Api.Seeds;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Host.Demo;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Organisations;

@@ -1,6 +1,7 @@
 using AngleSharp.Html.Parser;
-using Procedures.Api.Mail;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Timers;
 using Procedures.Tests;
 

@@ -1,4 +1,4 @@
-using Procedures.Api.Mail;
+using Procedures.Api.Application.Mail;
 
 namespace Procedures.Api.Tests.Mail;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
-using Procedures.Api.Mail;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Mail;
 using Procedures.Api.Tests.Timers;
 using Procedures.Tests;
 
@@ -65,9 +66,9 @@ public class OutboxSenderTests(ITestOutputHelper log)
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
         var @case = await host.ReceivedAsync(ReceivedOn);
         await host.QueueAsync(@case, 1);
-        await host.Get<Accounts>().SaveAsync(await OfficersAccountAsync(host) with { Email = "unknown.officer@demo.example" });
+        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "unknown.officer@demo.example" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015"), 1);
-        await host.Get<Accounts>().SaveAsync(await OfficersAccountAsync(host) with { Email = "không phải địa chỉ" });
+        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "không phải địa chỉ" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 016"), 1);
 
         (await host.Sender.SendDueAsync()).ShouldBe(new OutboxRun(Sent: 1, 0, 0, Failed: 2));
@@ -84,7 +85,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
-        await host.Get<Accounts>().SaveAsync(await OfficersAccountAsync(host) with { Email = "busy.officer@demo.example" });
+        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "busy.officer@demo.example" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
@@ -127,7 +128,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
     {
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await TimersHost.StartAsync(Start, server.Settings());
-        await host.Get<Accounts>().SaveAsync(await OfficersAccountAsync(host) with { Email = "lost.officer@demo.example" });
+        await host.Get<AccountStore>().SaveAsync(await OfficersAccountAsync(host) with { Email = "lost.officer@demo.example" });
         await host.QueueAsync(await host.ReceivedAsync(ReceivedOn), 1);
 
         (await host.Sender.SendDueAsync()).Waiting.ShouldBe(1);
@@ -175,7 +176,7 @@ public class OutboxSenderTests(ITestOutputHelper log)
     /// <summary>Without the notice of the case's own step, which waits for the morning.</summary>
     private static async Task<OutboxEnvelope[]> SinglesAsync(TimersHost host) => [.. (await host.EnvelopesAsync()).Where(mail => mail.State != "gathering")];
 
-    private static async Task<Account> OfficersAccountAsync(TimersHost host) => (await host.Get<Accounts>().OfAsync(TimersHost.Officer.Person!.Value))!;
+    private static async Task<Account> OfficersAccountAsync(TimersHost host) => (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
 }
 
 [Trait("needs", "postgres")]

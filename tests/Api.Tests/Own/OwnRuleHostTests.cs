@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Access;
-using Procedures.Api.Own;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 using Procedures.Own;
@@ -26,13 +27,13 @@ public abstract class OwnRuleHostTests
     private protected static Viewer As(TimersHost host, string role, OrganisationId? organisation = null)
     {
         var post = TimersHost.As(role, organisation ?? DemoProvince.Province);
-        return Viewer.Of("-", post.Person!.Value, "-", post.Name, host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        return Viewer.Of("-", post.Person!.Value, "-", post.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
     }
 
     /// <summary>What somebody sends who opens the form of a rule, changes a field and gives the document.</summary>
-    private protected static OwnRequest Changed(TimersHost host, string rule, string field, JsonNode value, string from, string? reason = "Văn bản mới")
+    private protected static OverrideRequest Changed(TimersHost host, string rule, string field, JsonNode value, string from, string? reason = "Văn bản mới")
     {
-        var (_, filled) = host.Get<OwnActs>().Form(OwnKinds.Find("rule")!, rule, "", DateOnly.Parse(from, System.Globalization.CultureInfo.InvariantCulture))!.Value;
+        var (_, filled) = host.Get<OverrideCommands>().Form(OwnKinds.Find("rule")!, rule, "", DateOnly.Parse(from, System.Globalization.CultureInfo.InvariantCulture))!.Value;
         var form = JsonObject.Create(filled!.Value)!;
         form[field] = value;
         return new(from, null, false, false, JsonSerializer.SerializeToElement(form), new("Quy định", "Ban Chấp hành Trung ương", "300-QĐ/TW", "2026-01-02", "điểm 5"), "confirmed", reason, null);
@@ -49,7 +50,7 @@ public abstract class OwnRuleHostTests
         var request = Changed(host, Hold, "amount", 20, "2026-01-05");
         var keeper = As(host, Roles.ProvincialOrganisationHead);
 
-        var (preview, refused) = await host.Get<OwnPreviews>().OfAsync(keeper, "rule", Hold, "", request, Language.Vietnamese);
+        var (preview, refused) = await host.Get<OverridePreviews>().OfAsync(keeper, "rule", Hold, "", request, Language.Vietnamese);
         refused.ShouldBeNull();
         preview!.After.ShouldBe("Lễ kết nạp trong 20 ngày làm việc kể từ ngày chi bộ nhận quyết định (quyết định ký đến 25-7-2026)");
         preview.Until.ShouldBe(new DateOnly(2026, 7, 25), "what is known to begin then begins");
@@ -60,11 +61,11 @@ public abstract class OwnRuleHostTests
         (preview.Cases[0].Case, preview.Cases[0].Step).ShouldBe((@case.Id.ToString(), "Lễ kết nạp"));
         (await DueAsync(host, @case)).ShouldBe(Due, "a preview writes nothing");
 
-        (await host.Get<OwnActs>().EnterAsync(keeper, "rule", Hold, "", request)).Refusal.ShouldBeNull();
-        await host.Get<OwnFollowing>().RunAsync();
+        (await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", Hold, "", request)).Refusal.ShouldBeNull();
+        await host.Get<OverrideRecounts>().RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Earlier);
         (await DueAsync(host, secret)).ShouldBe(Earlier);
-        (await host.Get<OwnFollowing>().RunAsync()).ShouldBe(0);
+        (await host.Get<OverrideRecounts>().RunAsync()).ShouldBe(0);
         (await host.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 
@@ -72,7 +73,7 @@ public abstract class OwnRuleHostTests
     public async Task Who_does_not_keep_the_rules_and_who_has_not_seen_the_last_entry_is_refused()
     {
         await using var host = await StartAsync();
-        var acts = host.Get<OwnActs>();
+        var acts = host.Get<OverrideCommands>();
         var request = Changed(host, Hold, "amount", 20, "2026-02-01") with { Seen = 0 };
         (await acts.EnterAsync(As(host, Roles.CellSecretary, DemoProvince.MainCell), "rule", Hold, "", request)).Refusal!.Code.ShouldBe("not-allowed");
         (await acts.EnterAsync(As(host, Roles.Administrator), "rule", Hold, "", request)).Refusal.ShouldBeNull();
@@ -86,17 +87,17 @@ public abstract class OwnRuleHostTests
     {
         await using var host = await StartAsync();
         var keeper = As(host, Roles.Administrator);
-        await host.Get<OwnActs>().EnterAsync(keeper, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
-        var file = OwnFile.Write(host.Get<RegisterCache>().Current.Own, "Tỉnh ủy", host.Clock.Today);
+        await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", Hold, "", Changed(host, Hold, "amount", 20, "2026-02-01"));
+        var file = OwnFile.Write(host.Get<ReferenceDataCache>().Current.Own, "Tỉnh ủy", host.Clock.Today);
 
         await using var commune = await StartAsync();
-        var exchange = commune.Get<OwnExchange>();
+        var exchange = commune.Get<OverrideExchange>();
         (await exchange.LookAsync(keeper, "quy-dinh.json", file, Language.Vietnamese)).Lines!.ShouldHaveSingleItem().Known.ShouldBeFalse();
         (await exchange.TakeAsync(keeper, "quy-dinh.json", file, null, null)).ShouldBe((1, null));
-        commune.Get<RegisterCache>().Current.Rules.At(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
+        commune.Get<ReferenceDataCache>().Current.Rules.At(Hold, new(2026, 2, 1)).Duration.Duration.Amount.ShouldBe(20);
 
-        (await commune.Get<OwnActs>().EnterAsync(keeper, "rule", Hold, "", new("2026-03-01", null, false, true, null, null, null, "Theo bản kèm hệ thống", null))).Refusal.ShouldBeNull();
-        var rules = commune.Get<RegisterCache>().Current.Rules;
+        (await commune.Get<OverrideCommands>().EnterAsync(keeper, "rule", Hold, "", new("2026-03-01", null, false, true, null, null, null, "Theo bản kèm hệ thống", null))).Refusal.ShouldBeNull();
+        var rules = commune.Get<ReferenceDataCache>().Current.Rules;
         rules.At(Hold, new(2026, 2, 28)).Duration.Duration.Amount.ShouldBe(20);
         rules.At(Hold, new(2026, 3, 1)).Duration.Duration.Amount.ShouldBe(30);
     }
@@ -128,12 +129,12 @@ public sealed class PostgresOwnRuleHostTests(PostgresServer server) : OwnRuleHos
         var keeper = As(host, Roles.Administrator);
         var request = Changed(host, "vote.cell.admit", "part", 3, "2026-02-01");
         request = request with { Typed = With(request.Typed!.Value, "whole", 4) };
-        (await host.Get<OwnActs>().EnterAsync(keeper, "rule", "vote.cell.admit", "", request)).Refusal.ShouldBeNull();
+        (await host.Get<OverrideCommands>().EnterAsync(keeper, "rule", "vote.cell.admit", "", request)).Refusal.ShouldBeNull();
 
-        var rules = (await other.Get<RegisterCache>().RefreshAsync()).Rules;
+        var rules = (await other.Get<ReferenceDataCache>().RefreshAsync()).Rules;
         rules.At("vote.cell.admit", new(2026, 1, 31)).Threshold.Threshold.Vi.ShouldBe("ít nhất 2/3");
         rules.At("vote.cell.admit", new(2026, 2, 1)).Threshold.Threshold.Vi.ShouldBe("ít nhất 3/4");
-        var thing = (await other.Get<OwnQueries>().FindAsync(keeper, "rule", "vote.cell.admit", Language.Vietnamese))!;
+        var thing = (await other.Get<OverrideQueries>().FindAsync(keeper, "rule", "vote.cell.admit", Language.Vietnamese))!;
         thing.Stretches[0].Entry!.By.ShouldBe(keeper.Name);
         thing.Stretches[0].Basis.ShouldBe("Quy định, Ban Chấp hành Trung ương: điểm 5, 300-QĐ/TW, 2-1-2026");
     }

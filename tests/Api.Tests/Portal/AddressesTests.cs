@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.DataProtection;
-using Procedures.Api.Portal.Lists;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Portal.Shared.Lists;
 
 namespace Procedures.Api.Tests.Portal;
 

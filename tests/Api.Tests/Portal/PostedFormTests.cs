@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
-using Procedures.Api.Portal.Forms;
-using Procedures.Api.WorkItems;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Shared.Forms;
 
 namespace Procedures.Api.Tests.Portal;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Portal.Inbox;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.WorkItems.Inbox;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.WorkItems;
 using Procedures.Running;
 
 namespace Procedures.Api.Tests.Ratings;
@@ -15,17 +15,17 @@ internal sealed class ASheet
     private readonly TimersHost host;
     private readonly Viewer viewer;
     private readonly SheetKey key;
-    private readonly TogetherView view;
+    private readonly BulkCompletionView view;
     private Dictionary<string, string?[]> typed = [];
 
-    private ASheet(TimersHost host, Viewer viewer, SheetKey key, TogetherView view) => (this.host, this.viewer, this.key, this.view) = (host, viewer, key, view);
+    private ASheet(TimersHost host, Viewer viewer, SheetKey key, BulkCompletionView view) => (this.host, this.viewer, this.key, this.view) = (host, viewer, key, view);
 
-    public IReadOnlyList<TogetherRowView> Rows => view.Rows;
+    public IReadOnlyList<BulkCompletionRowView> Rows => view.Rows;
     private SheetForm Form => SheetForm.OfDraft(view, JsonSerializer.SerializeToElement(typed));
 
     public static async Task<ASheet> ReadAsync(TimersHost host, Viewer viewer, SheetKey key)
     {
-        var sheet = new ASheet(host, viewer, key, await host.Get<Together>().ReadAsync(viewer, key, [], Language.Vietnamese));
+        var sheet = new ASheet(host, viewer, key, await host.Get<BulkCompletionQueries>().ReadAsync(viewer, key, [], Language.Vietnamese));
         foreach (var row in sheet.Rows.Where(row => row.IsOpen))
         {
             sheet.Type($"version.{row.Key}", row.Item!.Version);
@@ -60,7 +60,7 @@ internal sealed class ASheet
     {
         var form = Form;
         var filled = form.Filled();
-        return (await host.Get<Together>().QuotaAsync(viewer, filled, row => form.IsCompleted(filled.LineOf(row)), Language.Vietnamese)).ShouldNotBeNull();
+        return (await host.Get<BulkCompletionQueries>().QuotaAsync(viewer, filled, row => form.IsCompleted(filled.LineOf(row)), Language.Vietnamese)).ShouldNotBeNull();
     }
 
     /// <summary>"Đưa xuống mức dưới": whoever is over the quota.</summary>
@@ -74,7 +74,7 @@ internal sealed class ASheet
     }
 
     /// <summary>Sends these rows, or all; says why which were not written.</summary>
-    public async Task<IReadOnlyList<Refusal>> SendAsync(params CaseId[] only) => [.. (await host.Get<SheetActs>().WriteAsync(viewer, key, Requests(only))).OfType<Refusal>()];
+    public async Task<IReadOnlyList<Refusal>> SendAsync(params CaseId[] only) => [.. (await host.Get<SheetCommands>().WriteAsync(viewer, key, Requests(only))).OfType<Refusal>()];
 
     /// <summary>The second person finds the same sheet and confirms all that waits for him.</summary>
     public async Task<IReadOnlyList<Refusal>> ConfirmAsync(Viewer second)

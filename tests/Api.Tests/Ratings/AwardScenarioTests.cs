@@ -1,11 +1,13 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Ratings;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Ratings;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Ratings;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -50,7 +52,7 @@ public sealed class AwardScenarioTests
         async Task<string[]> SuggestedAsync() => [.. (await SuggestionTests.SuggestedBy(host).WaitingAsync(Officer(), null, Language.Vietnamese)).Items.Select(item => item.Words)];
         async Task<(string, string)[]> DueAsync()
         {
-            var reads = new RatingReads(host.Get<IStore>());
+            var reads = new RatingStore(host.Get<IStore>());
             var lists = new RatingLists(reads, new RatingFigures(reads, host.Get<Views>()), host.Get<Views>());
             return [.. (await lists.DueAsync(Officer(), new RatingQuery(2026), null, Language.Vietnamese)).ShouldNotBeNull().Items.Select(due => (due.Name, due.Words))];
         }

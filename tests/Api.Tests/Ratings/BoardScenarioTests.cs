@@ -1,8 +1,7 @@
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Tests.Campaigns;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 using Procedures.Tests;
 

@@ -1,10 +1,14 @@
 using System.Text.Json;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Definitions;
-using Procedures.Api.Documents;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
@@ -35,10 +39,10 @@ public sealed class DeciderTests
         await forms.BringAsync(open.Id, "decision");
         (await host.StateAsync(open.Id)).WorkItems.Values.SelectMany(item => item.Assignees).ShouldNotContain(one => one.Person == officer.Person);
         ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(other)).May.Suspend).ShouldBe((true, false));
-        var then = PaperQueries.AsOf((await host.Get<CaseReads>().FindAsync(ReadScope.Clock, open.Id))!.Entries, int.MaxValue);
-        (await host.Get<CaseLooks>().CompetenceOfPaperAsync(then, host.Clock.Today)).ShouldNotBeNull().Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
+        var then = PaperQueries.AsOf((await host.Get<CaseStore>().FindAsync(ReadScope.Clock, open.Id))!.Entries, int.MaxValue);
+        (await host.Get<CaseDryRun>().CompetenceOfPaperAsync(then, host.Clock.Today)).ShouldNotBeNull().Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
 
-        Viewer As(Actor one) => Viewer.Of("", one.Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        Viewer As(Actor one) => Viewer.Of("", one.Person!.Value, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
         async Task<CaseView> CaseAsync(Actor one) => (await host.Get<CaseQueries>().CaseAsync(As(one), open.Id, Language.Vietnamese)).ShouldNotBeNull();
     }
 
@@ -51,7 +55,7 @@ public sealed class DeciderTests
             {
                 Positions = [.. seed.Positions.Where(post => !vacant || (post.Role, post.Organisation) != (Roles.OrganisationOfficer, DemoProvince.Commune))],
             });
-            var head = Viewer.Of("", TimersHost.As(Roles.OrganisationHead, DemoProvince.Commune).Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+            var head = Viewer.Of("", TimersHost.As(Roles.OrganisationHead, DemoProvince.Commune).Person!.Value, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
             Starters.PlacesOf(host.Get<DefinitionStore>().Latest(procedure)!, host.Get<Views>().Context(head, Language.Vietnamese)).Contains(DemoProvince.MainCell).ShouldBe(vacant);
         }
     }

@@ -1,7 +1,8 @@
 using System.Text.Json;
-using Procedures.Api.Organisations;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
@@ -35,7 +36,7 @@ public sealed class OnTheWayTests
         (await sheet.ConfirmAsync(rating.Campaign.As(Roles.CellDeputy, DemoProvince.MainCell))).ShouldBeEmpty();
         foreach (var member in members[1..]) (await host.StateAsync(rating.Of(member.Id))).WorkItems.Values.Single().Step.ShouldBe("cell-report");
 
-        async Task DoAsync(MemberAct act) => (await host.Get<RegisterActs>().DoAsync(rating.Campaign.Province, act)).Refusal.ShouldBeNull();
+        async Task DoAsync(MemberAct act) => (await host.Get<RegisterCommands>().DoAsync(rating.Campaign.Province, act)).Refusal.ShouldBeNull();
 
         async Task<JsonElement> RatingAsync(PersonId person)
         {
@@ -52,7 +53,7 @@ public sealed class OnTheWayTests
         var rating = await TheRatingOf2026.LaunchedAsync(host);
         var member = rating.WithoutPosts(DemoProvince.MainCell)[0].Id;
         await rating.MoveToAsync("2026-11-05T08:00");
-        (await host.Get<RegisterActs>().DoAsync(rating.Campaign.Province, new MoveMember(member, DemoProvince.OneAccountCell, new(2026, 11, 5), new PaperMark("12-QĐ/ĐU", new(2026, 11, 5))))).Refusal.ShouldBeNull();
+        (await host.Get<RegisterCommands>().DoAsync(rating.Campaign.Province, new MoveMember(member, DemoProvince.OneAccountCell, new(2026, 11, 5), new PaperMark("12-QĐ/ĐU", new(2026, 11, 5))))).Refusal.ShouldBeNull();
 
         var state = await host.StateAsync(rating.Of(member));
         state.Organisation.ShouldBe(DemoProvince.OneAccountCell);

@@ -1,7 +1,9 @@
 using System.Text.Json;
-using Procedures.Api.Organisations;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
@@ -59,7 +61,7 @@ public sealed class PeopleScenarioTests
 
         // to another commune
         await rating.MoveToAsync("2026-11-30T08:00");
-        var moved = await host.Get<RegisterActs>().DoAsync(rating.Campaign.Province, new MoveMember(member, DemoProvince.CellOfNine, new(2026, 11, 30), new PaperMark("12-QĐ/ĐU", new(2026, 11, 30))));
+        var moved = await host.Get<RegisterCommands>().DoAsync(rating.Campaign.Province, new MoveMember(member, DemoProvince.CellOfNine, new(2026, 11, 30), new PaperMark("12-QĐ/ĐU", new(2026, 11, 30))));
         moved.Refusal.ShouldBeNull(moved.Refusal?.Sentence.Vi);
         var state = await host.StateAsync(rating.Of(member));
         (state.Organisation, state.WorkItems.Values.Single().Step).ShouldBe((DemoProvince.MainCell, "cell-report"));
@@ -70,7 +72,7 @@ public sealed class PeopleScenarioTests
         var grades = new List<string>();
         await host.Get<IStore>().ReadAsync(default, new Query(StepStatements.ReadRecordsOfPerson.With(member, RecordKinds.Rating), row => grades.Add(JsonElement.Parse(row.Text(3)).GetProperty("grade").GetString()!)));
         grades.ShouldBe(["excellent"]);
-        (await host.Get<MemberReads>().CountAsync(DemoProvince.CellOfNine)).ShouldBe(10);
+        (await host.Get<MemberStore>().CountAsync(DemoProvince.CellOfNine)).ShouldBe(10);
     }
 
     [Fact]
@@ -86,7 +88,7 @@ public sealed class PeopleScenarioTests
         (await rating.FoundAsync(member)).Grade.ShouldBe("good");
         var state = await host.StateAsync(rating.Of(member));
         var item = state.WorkItems.Values.Single();
-        (await host.Get<CaseLooks>().OfferAsync(state, item.Id, ByExample.ActorOf(item))).Warnings.Select(warning => warning.Vi)
+        (await host.Get<CaseDryRun>().OfferAsync(state, item.Id, ByExample.ActorOf(item))).Warnings.Select(warning => warning.Vi)
             .ShouldBe(["Quyết định của năm 2026 ký sau ngày 227-QĐ/TW có hiệu lực; mức xếp loại vẫn theo quy định của năm đó."]);
     }
 

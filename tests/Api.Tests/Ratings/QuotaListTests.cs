@@ -1,10 +1,10 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -37,7 +37,7 @@ public abstract class QuotaListTests : IAsyncDisposable
     public async Task Rows_that_are_decided_one_by_one_get_no_more_places_than_their_list_has()
     {
         await ProposeAsync();
-        var (acts, sheet) = (host.Get<WorkItemActs>(), await MeetAsync(OfMembers));
+        var (acts, sheet) = (host.Get<WorkItemCommands>(), await MeetAsync(OfMembers));
         var rows = sheet.Requests();
 
         // one is decided, one waits for the second person
@@ -138,8 +138,8 @@ public abstract class QuotaListTests : IAsyncDisposable
         var rows = (await MeetAsync(OfMembers)).Requests();
         await using var second = other is null ? null : await other();
         var results = await Task.WhenAll(rows.Select((row, at) => Task.Run(async () => at % 2 == 0
-            ? (await host.Get<WorkItemActs>().CompleteAsync(Deputy, row.Key, row.Completion!)).Refusal
-            : (await (second ?? host).Get<SheetActs>().WriteAsync(Deputy, OfMembers, [row])).Single())));
+            ? (await host.Get<WorkItemCommands>().CompleteAsync(Deputy, row.Key, row.Completion!)).Refusal
+            : (await (second ?? host).Get<SheetCommands>().WriteAsync(Deputy, OfMembers, [row])).Single())));
         results.Select(refusal => refusal?.Code).Order().ShouldBe([null, null, .. Enumerable.Repeat("over-quota", 8)]);
     }
 
@@ -176,7 +176,7 @@ public abstract class QuotaListTests : IAsyncDisposable
         return [.. cases];
     }
 
-    private Viewer As(string role) => Viewer.Of("", TimersHost.As(role, DemoProvince.Commune).Person!.Value, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+    private Viewer As(string role) => Viewer.Of("", TimersHost.As(role, DemoProvince.Commune).Person!.Value, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
 
     private async Task<ASheet> MeetAsync(SheetKey key, string on = "10/12/2026")
     {

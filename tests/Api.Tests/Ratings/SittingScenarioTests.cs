@@ -1,9 +1,9 @@
-using Procedures.Api.Cases;
-using Procedures.Api.Organisations;
-using Procedures.Api.Seeds;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -111,7 +111,7 @@ public sealed class SittingScenarioTests
         state.Visits["cell-vote"].Words!.Vi.ShouldBe("Có 2 người được tính, cần ít nhất 3: không đủ điều kiện họp.");
 
         await rating.MoveToAsync("2026-11-24T08:00");
-        var merged = await host.Get<RegisterActs>().DoAsync(rating.Campaign.Province, new EndOrganisation(DemoProvince.TinyCell, new(2026, 11, 23), DemoProvince.MainCell));
+        var merged = await host.Get<RegisterCommands>().DoAsync(rating.Campaign.Province, new EndOrganisation(DemoProvince.TinyCell, new(2026, 11, 23), DemoProvince.MainCell));
         merged.Refusal.ShouldBeNull(merged.Refusal?.Sentence.Vi);
         await rating.Forms.DoAsync(probationer, "cell-vote");
         state = await host.StateAsync(probationer);

@@ -1,7 +1,9 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
@@ -62,13 +64,13 @@ internal sealed class TheRatingOf2026
     /// <summary>Official members of the cells below who lead, decide and enter nothing.</summary>
     public MemberRecord[] WithoutPosts(OrganisationId within)
     {
-        var (demo, tree) = (TimersHost.Demo, host.Get<RegisterCache>().Current.Directory);
+        var (demo, tree) = (TimersHost.Demo, host.Get<ReferenceDataCache>().Current.Directory);
         HashSet<PersonId> busy = [.. demo.Positions.Select(post => post.Person), .. demo.BodyMembers.Select(seat => seat.Person), .. demo.Accounts.Select(account => account.Person)];
         return [.. demo.Members().Select(row => row.Record).Where(record => record.State == MemberStates.Official && !busy.Contains(record.Id) && tree.IsWithin(record.Cell, within, host.Clock.Today))];
     }
 
     /// <summary>The clock alone: what runs in the mornings is not asked for here.</summary>
-    public Task MoveToAsync(string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<Settings>());
+    public Task MoveToAsync(string to) => host.Clock.MoveToAsync(CaseClock.Parse(to)!.Value, host.Get<SettingStore>());
 
     /// <summary>The member hands in his review, and the committee of his cell proposes the same.</summary>
     public async Task PrepareAsync(PersonId member, decimal points = 95, string grade = "excellent", string group = Outside)

@@ -1,5 +1,5 @@
 using System.Net.Http.Json;
-using Procedures.Api.Http;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 

@@ -4,13 +4,14 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Infrastructure;
-using Procedures.Api.WorkItems;
 using Procedures.Organisations;
 using Procedures.Tests;
 
@@ -93,7 +94,7 @@ internal sealed class AnOffice : IAsyncDisposable
         var members = (await secretary.GetAsync($"/api/members?organisation={Host.Cell}").JsonAsync()).Items().Where(member => !officials.Contains(member.Text("name"))).Select(member => member.GetProperty("id").GetInt32()).Take(4).ToArray();
         var (concerned, plain, left) = (members[0], members[1], members[2]);
         Somebody = members[3];
-        var accounts = Host.Factory.Services.GetRequiredService<Accounts>();
+        var accounts = Host.Factory.Services.GetRequiredService<AccountStore>();
         var password = (await accounts.FindAsync(Host.Secretary))!.PasswordHash;
         foreach (var (userName, person) in new[] { ("concerned", concerned), ("plain", plain), ("left", left) })
             await accounts.SaveAsync(new Account(userName, password, new PersonId(person), true, userName));

@@ -3,8 +3,8 @@ using System.IO.Compression;
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
-using Procedures.Api.Lists;
-using Procedures.Api.Storage;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.Storage.Cases;
 
 namespace Procedures.Api.Tests.Secrecy;
 

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Cases.Content;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -45,7 +47,7 @@ public sealed class DenouncerTests
             JsonSerializer.Serialize(await host.Get<ContentQueries>().OfAsync(As(host, person), @case.Id, Language.Vietnamese), CaseJson.Options).Contains("Vọng Nguyệt", StringComparison.Ordinal).ShouldBe(reads, $"{person}");
     }
 
-    private static Viewer As(TimersHost host, PersonId person) => Viewer.Of("", person, "", "", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+    private static Viewer As(TimersHost host, PersonId person) => Viewer.Of("", person, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
 
     private static async Task<CaseState> DoAsync(TimersHost host, CaseState @case, string step, string outcome, Actor by, object data)
     {

@@ -1,4 +1,4 @@
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Lists;
 using Procedures.Organisations;

@@ -6,8 +6,8 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Lists;
-using Procedures.Api.Seeds;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;

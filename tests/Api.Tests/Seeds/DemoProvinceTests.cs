@@ -1,4 +1,4 @@
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Seeds;

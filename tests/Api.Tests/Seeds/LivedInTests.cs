@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Seeds;
-using Procedures.Api.Http;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 
@@ -125,7 +126,7 @@ public abstract class LivedInTests(AHost host)
         await services.GetRequiredService<IStore>().ReadAsync(default, new Query(Morning.With(), row => mails.Add((row.Int(0), row.Instant(1).Day, JsonDocument.Parse(row.Text(2)).RootElement))));
         mails.Select(mail => mail.On).Distinct().Count().ShouldBeGreaterThan(40, "there is something to count");
 
-        var calendar = services.GetRequiredService<RegisterCache>().Current.Calendars.Province;
+        var calendar = services.GetRequiredService<ReferenceDataCache>().Current.Calendars.Province;
         mails.ShouldAllBe(mail => calendar.IsWorkingDay(mail.On));
         mails.ShouldAllBe(mail => new[] { "tasks", "units", "notices", "parked" }.Any(part => mail.Says.Items(part).Length > 0));
         foreach (var day in mails.GroupBy(mail => (mail.Person, mail.On)).Where(day => day.Count() > 1))

@@ -1,4 +1,4 @@
-using Procedures.Api.Cases;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Tests.Storage;
 

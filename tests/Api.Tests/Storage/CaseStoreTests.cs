@@ -1,9 +1,21 @@
 using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Tests.Storage.StoreUnderTest;
@@ -20,7 +32,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         @case.Status.ShouldBe(CaseStatus.Finished);
         @case.Outcome.ShouldBe("granted");
-        var found = (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!;
+        var found = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!;
         CaseJson.Write(CaseEntry.Fold(found.Entries)).ShouldBe(CaseJson.Write(found.State));
         CaseJson.Write(found.State).ShouldBe(CaseJson.Write(@case));
         var report = await store.Get<Verification>().RunAsync();
@@ -69,7 +81,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
             results.ShouldAllBe(result => result is RunResult.Done);
             results.Select(result => Done(result).Entry).Order().ShouldBe([3, 4, 5]);
-            (await store.Get<CaseReads>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+            (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
         }
     }
 
@@ -158,8 +170,8 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var second = Done(await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name), samePerson: false)).Case;
         await store.Store.WriteAsync([StepStatements.CloseSubject.With(first.Id), StepStatements.CloseSubject.With(second.Id)]);
 
-        await store.Get<Settings>().SetAsync("spelling", "1");
-        await new StoredSpelling(store.Store, store.Get<Settings>()).RenewAsync(default);
+        await store.Get<SettingStore>().SetAsync("spelling", "1");
+        await new StoredSpelling(store.Store, store.Get<SettingStore>()).RenewAsync(default);
 
         await store.CompleteAsync(first, "request", "refuse", Secretary, new { reason = "Việc nhà" }, comment: "Chưa đủ");
         (await store.Runner.OpenAsync(LeaveProcedure.Id, store.Opening(name))).ShouldBeOfType<RunResult.Refused>().Other.ShouldBe(second.Id);
@@ -169,7 +181,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Somebody_of_the_same_name_and_birthday_in_another_cell_is_asked_about()
     {
         var known = new MemberRecord(new PersonId(800_000 + Random.Shared.Next(100_000)), $"Lê Thị Quen {Guid.NewGuid()}", new DateOnly(1999, 3, 4), "", "", MemberStates.Sympathiser, StoreUnderTest.Cell);
-        await store.Store.WriteAsync([StepRows.PersonCall(known, store.Get<RegisterCache>().Current.Directory, DemoProvince.Start)]);
+        await store.Store.WriteAsync([StepRows.PersonCall(known, store.Get<ReferenceDataCache>().Current.Directory, DemoProvince.Start)]);
         OpenCase Elsewhere() => store.Opening(known.Name) with { Organisation = DemoProvince.DelegatedCell, By = As(Roles.CellSecretary, DemoProvince.DelegatedCell) };
         var asked = (await store.Runner.OpenAsync(LeaveProcedure.Id, Elsewhere())).ShouldBeOfType<RunResult.Refused>();
         (asked.Refusal.Code, asked.Known).ShouldBe(("known-person", known.Id));
@@ -199,12 +211,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var @case = await store.AcceptedAsync();
         await store.Store.WriteAsync([new Statement("update cases set unit_path = '/9/9/' where id = $1", Column.Case).With(@case.Id)]);
-        (await store.Get<CaseReads>().ListAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), new CaseFilter(Query: @case.Number))).Items.ShouldBeEmpty();
+        (await store.Get<CaseStore>().ListAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), new CaseFilter(Query: @case.Number))).Items.ShouldBeEmpty();
 
-        (await store.Get<UnitPaths>().RewriteAsync(DemoProvince.Start)).ShouldBe(1);
+        (await store.Get<UnitPathStore>().RewriteAsync(DemoProvince.Start)).ShouldBe(1);
 
-        (await store.Get<CaseReads>().ListAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), new CaseFilter(Query: @case.Number))).Items.ShouldHaveSingleItem();
-        (await store.Get<UnitPaths>().RewriteAsync(DemoProvince.Start)).ShouldBe(0);
+        (await store.Get<CaseStore>().ListAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), new CaseFilter(Query: @case.Number))).Items.ShouldHaveSingleItem();
+        (await store.Get<UnitPathStore>().RewriteAsync(DemoProvince.Start)).ShouldBe(0);
     }
 
     [Fact]
@@ -240,7 +252,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var first = int.Parse(before.Number.Split('/')[1]);
         results.OfType<RunResult.Done>().Select(done => int.Parse(done.Case.Number.Split('/')[1])).ShouldBe([first + 1, first + 2, first + 3]);
         int.Parse((await store.OpenAsync()).Number.Split('/')[1]).ShouldBe(first + 4);
-        foreach (var done in results.OfType<RunResult.Done>()) (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, done.Case.Id)).ShouldNotBeNull();
+        foreach (var done in results.OfType<RunResult.Done>()) (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, done.Case.Id)).ShouldNotBeNull();
     }
 
     [Fact]
@@ -312,12 +324,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Who_changes_the_history_behind_our_back_is_found_out()
     {
         var @case = await store.AcceptedAsync();
-        (await store.Get<CaseReads>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+        (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
 
         var rename = new Statement("update case_events set person_name = 'Người khác' where case_id = $1 and number = 2", Column.Case);
         await store.Store.WriteAsync([rename.With(@case.Id)]);
 
-        var report = (await store.Get<CaseReads>().VerifyChainAsync(ReadScope.Clock, @case.Id))!;
+        var report = (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!;
         report.Whole.ShouldBeFalse();
         report.BrokenAt.ShouldBe(2);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault => fault.StartsWith(@case.Id.ToString()));
@@ -327,7 +339,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task A_day_is_sealed_once_and_each_seal_is_bound_to_the_one_before()
     {
-        var anchors = store.Get<Anchors>();
+        var anchors = store.Get<AnchorStore>();
         var @case = await store.AcceptedAsync();
         var until = Instant.StartOf(DemoProvince.Start.AddDays(1));
         var taken = await Task.WhenAll(anchors.TakeAsync(until), anchors.TakeAsync(until), anchors.TakeAsync(until));
@@ -373,7 +385,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         (await store.CountAsync($"select count(*) from cases where number = '{@case.Number}' and state is null")).ShouldBe(1);
 
         @case = Done(await store.Runner.HandleAsync(@case.Id, new AddComment("Đã lưu hồ sơ giấy") { By = Secretary })).Case;
-        CaseJson.Write((await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.State).ShouldBe(CaseJson.Write(@case));
+        CaseJson.Write((await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State).ShouldBe(CaseJson.Write(@case));
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
 
         var digest = System.Security.Cryptography.SHA256.HashData(CaseJson.WriteUtf8(@case));
@@ -389,9 +401,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.GrantedAsync("03-destroyed");
         await store.Store.WriteAsync([new Statement("update case_events set payload = null where case_id = $1 and number = 2", Column.Case).With(@case.Id)]);
 
-        (await store.Get<CaseReads>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+        (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
-        var left = (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.State;
+        var left = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State;
         (left.Number, left.Status, left.Outcome, left.ClosedAt).ShouldBe((@case.Number, CaseStatus.Finished, "granted", @case.ClosedAt));
     }
 
@@ -399,7 +411,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_database_of_the_first_release_is_read_on()
     {
         var @case = await store.AcceptedAsync();
-        var entries = (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.Entries;
+        var entries = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.Entries;
         await using var host = await store.StartEmptyAsync();
         var old = host.GetRequiredService<IStore>();
         await using (var db = old.Open())
@@ -429,10 +441,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         await host.PrepareStorageAsync();
         await host.GetRequiredService<DefinitionStore>().ImportAsync(LeaveProcedure.Json, publish: true);
 
-        var found = (await host.GetRequiredService<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!;
+        var found = (await host.GetRequiredService<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!;
         CaseJson.Write(found.State).ShouldBe(CaseJson.Write(@case));
         CaseJson.Write(CaseEntry.Fold(found.Entries)).ShouldBe(CaseJson.Write(@case));
-        (await host.GetRequiredService<CaseReads>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+        (await host.GetRequiredService<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
         Done(await host.GetRequiredService<CaseRunner>().HandleAsync(@case.Id, new AddComment("Sau khi nâng cấp") { By = Secretary })).Case.Version.ShouldBe(@case.Version + 1);
     }
 
@@ -442,7 +454,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var opening = store.Opening();
         var key = new Idempotency(Secretary.Person!.Value, "/api/cases", Guid.NewGuid().ToString(), "body");
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, opening, key));
-        var answers = store.Get<AnsweredRequests>();
+        var answers = store.Get<IdempotencyStore>();
         await answers.DropOldAsync();
         Done(await store.Runner.OpenAsync(LeaveProcedure.Id, opening, key)).Repeated.ShouldBeTrue();
 
@@ -459,10 +471,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var unique = Guid.NewGuid().ToString("N")[..8];
         var @case = await store.OpenAsync($"Nguyễn Đức Tài {unique}");
 
-        var page = await store.Get<CaseReads>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"{typed} {unique}"));
+        var page = await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"{typed} {unique}"));
         page.Items.ShouldHaveSingleItem().Id.ShouldBe(@case.Id);
-        (await store.Get<CaseReads>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"tran {unique}"))).Items.ShouldBeEmpty();
-        (await store.Get<CaseReads>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: "100%_"))).Items.ShouldBeEmpty();
+        (await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: $"tran {unique}"))).Items.ShouldBeEmpty();
+        (await store.Get<CaseStore>().ListAsync(store.Eyes(Secretary), new CaseFilter(Query: "100%_"))).Items.ShouldBeEmpty();
     }
 
     [Fact]
@@ -470,12 +482,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         for (var i = 0; i < 5; i++) await store.OpenAsync();
         var eyes = store.Eyes(Secretary);
-        var all = (await store.Get<CaseReads>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Size: 200))).Items.Select(row => row.Id).ToArray();
+        var all = (await store.Get<CaseStore>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Size: 200))).Items.Select(row => row.Id).ToArray();
 
         var paged = new List<CaseId>();
         for (string? cursor = null; ;)
         {
-            var page = await store.Get<CaseReads>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Cursor: cursor, Size: 3));
+            var page = await store.Get<CaseStore>().ListAsync(eyes, new CaseFilter(LeaveProcedure.Id, Cursor: cursor, Size: 3));
             paged.AddRange(page.Items.Select(row => row.Id));
             if ((cursor = page.Next) is null) break;
         }
@@ -488,9 +500,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.AcceptedAsync();
         var stranger = store.Eyes(As(Roles.CommitteeSecretary, DemoProvince.DelegatedCommittee));
 
-        (await store.Get<CaseReads>().FindAsync(stranger, @case.Id)).ShouldBeNull();
-        (await store.Get<CaseReads>().ListAsync(stranger, new CaseFilter(Query: @case.Number))).Items.ShouldBeEmpty();
-        (await store.Get<CaseReads>().FindAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), @case.Id)).ShouldNotBeNull();
+        (await store.Get<CaseStore>().FindAsync(stranger, @case.Id)).ShouldBeNull();
+        (await store.Get<CaseStore>().ListAsync(stranger, new CaseFilter(Query: @case.Number))).Items.ShouldBeEmpty();
+        (await store.Get<CaseStore>().FindAsync(store.Eyes(As(Roles.OrganisationOfficer, DemoProvince.Commune)), @case.Id)).ShouldNotBeNull();
     }
 
     [Fact]
@@ -502,19 +514,19 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         foreach (var eyes in new[] { store.Eyes(Secretary), administrator })
         {
-            var found = (await store.Get<CaseReads>().FindAsync(eyes, @case.Id))!;
+            var found = (await store.Get<CaseStore>().FindAsync(eyes, @case.Id))!;
             found.State.WorkItems.Values.ShouldNotContain(item => item.Step == "background");
             found.State.Deadlines.Values.ShouldNotContain(deadline => deadline.Of == "background");
             found.State.Tokens.Values.ShouldNotContain(token => token.Node == "background");
             CaseJson.Write(found.State).ShouldNotContain("background");
             foreach (var entry in found.Entries) CaseJson.Write(entry.Events).ShouldNotContain("background");
             found.Drawing.Nodes.ShouldNotContainKey("background");
-            (await store.Get<DeadlineReads>().ListAsync(eyes, new DeadlineFilter(Size: 200))).Items.ShouldNotContain(row => row.Case == @case.Id && row.Of == "background");
-            (await store.Get<InboxReads>().ReadAsync(eyes, InboxBox.Waiting)).Items.ShouldNotContain(row => row.Case == @case.Id && row.Step == "background");
+            (await store.Get<DeadlineStore>().ListAsync(eyes, new DeadlineFilter(Size: 200))).Items.ShouldNotContain(row => row.Case == @case.Id && row.Of == "background");
+            (await store.Get<InboxStore>().ReadAsync(eyes, InboxBox.Waiting)).Items.ShouldNotContain(row => row.Case == @case.Id && row.Step == "background");
         }
-        var officer = (await store.Get<CaseReads>().FindAsync(store.Eyes(Officer), @case.Id))!;
+        var officer = (await store.Get<CaseStore>().FindAsync(store.Eyes(Officer), @case.Id))!;
         officer.State.WorkItems.Values.ShouldContain(item => item.Step == "background");
-        (await store.Get<DeadlineReads>().ListAsync(store.Eyes(Officer), new DeadlineFilter(Size: 200))).Items.ShouldContain(row => row.Case == @case.Id && row.Of == "background");
+        (await store.Get<DeadlineStore>().ListAsync(store.Eyes(Officer), new DeadlineFilter(Size: 200))).Items.ShouldContain(row => row.Case == @case.Id && row.Of == "background");
     }
 
     [Fact]
@@ -522,14 +534,14 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var @case = await store.CompleteAsync(await store.AcceptedAsync(), "background", "done", Officer, new { finding = "Rõ" });
 
-        (await store.Get<CaseReads>().FindAsync(store.Eyes(Officer), @case.Id))!.State.Visits.ShouldContainKey("background");
-        (await store.Get<CaseReads>().FindAsync(store.Eyes(Secretary), @case.Id))!.State.Visits.ShouldNotContainKey("background");
+        (await store.Get<CaseStore>().FindAsync(store.Eyes(Officer), @case.Id))!.State.Visits.ShouldContainKey("background");
+        (await store.Get<CaseStore>().FindAsync(store.Eyes(Secretary), @case.Id))!.State.Visits.ShouldNotContainKey("background");
     }
 
     [Fact]
     public async Task The_boxes_of_an_inbox_follow_the_work()
     {
-        var inbox = store.Get<InboxReads>();
+        var inbox = store.Get<InboxStore>();
         var secretary = store.Eyes(Secretary);
         var before = (await inbox.ReadAsync(secretary, InboxBox.Mine)).Counts;
         var @case = await store.OpenAsync();
@@ -560,7 +572,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.AcceptedAsync();
         var due = @case.Deadlines.Values.First(deadline => deadline.Of == "decide");
         var at = due.Next!.Value;
-        var claimed = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => store.Get<DueDeadlines>().ClaimAsync(at, 500))));
+        var claimed = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => store.Get<DueDeadlineStore>().ClaimAsync(at, 500))));
         claimed.SelectMany(rows => rows).Count(row => row.Case == @case.Id && row.Deadline == due.Id).ShouldBe(1);
     }
 
@@ -569,7 +581,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     {
         var @case = await store.GrantedAsync("88-mail");
         var outbox = store.Get<Outbox>();
-        var waiting = (await new MorningStore(store.Store, TimeProvider.System, new DueReads(store.Store)).WaitingAsync()).SelectMany(person => person).Single(one => one.Mail.Case == @case.Id);
+        var waiting = (await new MorningStore(store.Store, TimeProvider.System, new DueWorkStore(store.Store)).WaitingAsync()).SelectMany(person => person).Single(one => one.Mail.Case == @case.Id);
         (waiting.Mail.State, waiting.Mail.Model).ShouldBe(("gathering", null), "the entry says what the mail says");
         Projection.Mails(waiting.Source.Case!, waiting.Source.Entry!, null).Single(row => row.Key == waiting.Mail.Key).Says.ShouldBeOfType<NoticeMail>().Body.Vi.ShouldContain(@case.Subject.Name);
 
@@ -589,7 +601,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task A_name_that_is_corrected_later_changes_no_paper_of_before()
     {
-        var reads = store.Get<MemberReads>();
+        var reads = store.Get<MemberStore>();
         var row = DemoProvince.Small().Members().Last();
         var corrected = row with { Record = row.Record with { Name = "Tên đã sửa" }, RecordedAt = row.RecordedAt + TimeSpan.FromDays(400), Cause = "correction" };
         await store.Store.WriteAsync([StepRows.MemberCall(corrected)]);
@@ -601,7 +613,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_draft_is_kept_until_the_work_is_done()
     {
         var @case = await store.OpenAsync();
-        var drafts = store.Get<Drafts>();
+        var drafts = store.Get<DraftStore>();
         var (item, person) = (@case.WorkItems.Keys.Single(), Secretary.Person!.Value);
 
         var first = (await drafts.SaveAsync(@case.Id, item, person, CaseJson.Empty, 0)).ShouldNotBeNull().Version;
@@ -617,7 +629,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task A_file_belongs_to_its_case_once_a_step_links_it()
     {
-        var files = store.Get<Files>();
+        var files = store.Get<FileStore>();
         var content = "%PDF-1.7 "u8.ToArray().Concat(new byte[600_000]).ToArray();
         var file = (await files.SaveAsync(new MemoryStream(content), "..\\đơn <xin>.pdf", Secretary.Person!.Value, 1_000_000)).ShouldBeOfType<FileSaving.Saved>().File;
         file.Name.ShouldBe("đơn xin.pdf");
@@ -647,7 +659,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task Members_are_found_in_the_units_below_and_counted_on_their_day()
     {
-        var members = store.Get<MemberReads>();
+        var members = store.Get<MemberStore>();
         var page = await members.ListAsync(store.Eyes(Secretary), new MemberFilter(Cell, Size: 200));
         page.Items.Length.ShouldBe(22);
         var name = page.Items[3].Name;
@@ -700,7 +712,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     [Fact]
     public async Task Accounts_are_found_without_regard_to_capitals_and_by_their_provider()
     {
-        var accounts = store.Get<Accounts>();
+        var accounts = store.Get<AccountStore>();
         var demo = (await accounts.DemoAsync())[0];
         (await accounts.FindAsync(demo.UserName.ToUpperInvariant()))!.Person.ShouldBe(demo.Person);
         await accounts.SaveAsync(demo with { UserName = "ngoai." + Guid.NewGuid(), Issuer = "https://issuer", Sub = "abc" + demo.UserName, Place = 0 });

@@ -1,6 +1,10 @@
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Tests.Storage.StoreUnderTest;
@@ -45,7 +49,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
 
     private async Task<bool> ExistsAsync(CaseState @case, ReadScope scope)
     {
-        var reads = store.Get<CaseReads>();
+        var reads = store.Get<CaseStore>();
         var (found, listed) = (await reads.FindAsync(scope, @case.Id), (await reads.ListAsync(scope, new CaseFilter(Query: @case.Number))).Items);
         (found is not null).ShouldBe(listed.Any(row => row.Id == @case.Id), "the list and the case itself agree");
         (await reads.SeenAsync(scope, [@case.Id])).Visible.Count.ShouldBe(listed.Length);
@@ -70,7 +74,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     {
         var @case = await LookedIntoAsync();
         foreach (var box in Enum.GetValues<InboxBox>())
-            (await store.Get<InboxReads>().ReadAsync(Eyes(Secretary, TimeSpan.FromHours(1.1)), box)).Items.ShouldNotContain(row => row.Case == @case.Id, box.ToString());
+            (await store.Get<InboxStore>().ReadAsync(Eyes(Secretary, TimeSpan.FromHours(1.1)), box)).Items.ShouldNotContain(row => row.Case == @case.Id, box.ToString());
     }
 
     [Fact]
@@ -85,7 +89,7 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     {
         var @case = await store.CompleteAsync(await LookedIntoAsync(), "look", "done", Inspector);
 
-        var seen = (await store.Get<CaseReads>().FindAsync(Eyes(Officer), @case.Id))!;
+        var seen = (await store.Get<CaseStore>().FindAsync(Eyes(Officer), @case.Id))!;
         seen.State.Visits.Keys.ShouldBe(["look"]);
         seen.Drawing.Nodes.Keys.ShouldNotContain("open");
         CaseJson.Write([.. seen.Entries.SelectMany(entry => entry.Events)]).ShouldNotContain("Việc kín");
@@ -95,10 +99,10 @@ public abstract class CircleStoreTests(StoreUnderTest store)
     public async Task Every_look_is_written_down_before_anything_is_shown()
     {
         var @case = await LookedIntoAsync();
-        for (var look = 0; look < 3; look++) await store.Get<CaseReads>().FindAsync(Eyes(Inspector), @case.Id);
-        await store.Get<CaseReads>().FindAsync(Eyes(Clerk), @case.Id);
+        for (var look = 0; look < 3; look++) await store.Get<CaseStore>().FindAsync(Eyes(Inspector), @case.Id);
+        await store.Get<CaseStore>().FindAsync(Eyes(Clerk), @case.Id);
 
-        var page = await store.Get<CircleReads>().LooksAsync(@case.Id);
+        var page = await store.Get<CircleStore>().LooksAsync(@case.Id);
         page.Items.Select(look => (look.Person, look.Times)).ShouldBe([(Inspector.Person!.Value, 3)]);
     }
 

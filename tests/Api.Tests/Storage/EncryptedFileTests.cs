@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Backup;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Storage;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Storage;
@@ -17,9 +18,9 @@ public abstract class FullProvinceTests(StoreUnderTest store, ITestOutputHelper 
         await store.Get<BulkRegister>().WriteAsync(StoreUnderTest.SeedOf(province));
         log.WriteLine($"made {made.TotalSeconds:0.0} s, written after {watch.Elapsed.TotalSeconds:0.0} s");
         watch.Elapsed.ShouldBeLessThan(TimeSpan.FromSeconds(60));
-        (await store.Get<MemberReads>().CountAsync(DemoProvince.Province)).ShouldBe(147_994);
+        (await store.Get<MemberStore>().CountAsync(DemoProvince.Province)).ShouldBe(147_994);
         watch.Restart();
-        await store.Get<RegisterCache>().RefreshAsync();
+        await store.Get<ReferenceDataCache>().RefreshAsync();
         log.WriteLine($"refresh {watch.Elapsed.TotalMilliseconds:0} ms");
     }
 }

@@ -1,4 +1,4 @@
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Storage;
 

@@ -1,7 +1,12 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Tests.Storage.StoreUnderTest;
@@ -36,8 +41,8 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
         var @case = Done(await store.Runner.OpenAsync("faulty", store.Opening())).Case;
         @case = await store.CompleteAsync(@case, "open", "accept", Secretary, new { summary = "Việc kín" });
         var token = @case.Faults.Single().Id;
-        var repairs = new JointRepairs(store.Get<RestrictedFaults>(), store.Get<CaseReads>(), store.Runner,
-            new Views(store.Get<RegisterCache>(), store.Get<CaseClock>(), store.Get<Accounts>(), store.Get<DefinitionStore>()));
+        var repairs = new JointRepairs(store.Get<RestrictedFaultStore>(), store.Get<CaseStore>(), store.Runner,
+            new Views(store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), store.Get<AccountStore>(), store.Get<DefinitionStore>()));
         var (secretary, administrator) = (Viewing(Secretary), Viewing(As(Roles.Administrator, DemoProvince.Province)));
 
         var fault = (await repairs.ListAsync(administrator)).ShouldHaveSingleItem();
@@ -52,10 +57,10 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
         (await repairs.DoAsync(secretary, fault.Mark)).ShouldBe(Refusal.NotAllowed);
         (await repairs.DoAsync(administrator, fault.Mark)).ShouldBeNull();
 
-        var repaired = (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!;
+        var repaired = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!;
         repaired.State.WorkItems.Values.ShouldHaveSingleItem().Step.ShouldBe("note");
         repaired.Entries[^1].Person.ShouldBe(Secretary.Person);
-        (await store.Get<CaseReads>().FindAsync(administrator.ForReads(), @case.Id)).ShouldBeNull("the administrator still does not know which case it was");
+        (await store.Get<CaseStore>().FindAsync(administrator.ForReads(), @case.Id)).ShouldBeNull("the administrator still does not know which case it was");
         (await repairs.ListAsync(administrator)).ShouldBeEmpty();
     }
 

@@ -1,7 +1,7 @@
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Column;
+using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Tests.Storage;
 

@@ -1,6 +1,8 @@
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
 using Procedures.Tests;
 using static Procedures.Api.Tests.Storage.StoreUnderTest;
@@ -32,7 +34,7 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         (await held).ShouldBeTrue();
         results.ShouldAllBe(result => result is RunResult.Done);
         (Sqlite.Commits - before).ShouldBeLessThan(results.Length);
-        foreach (var @case in cases) (await store.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.State.Version.ShouldBe(6);
+        foreach (var @case in cases) (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State.Version.ShouldBe(6);
     }
 
     [Fact]
@@ -70,7 +72,7 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         await using var own = new SqliteStore(folder.File("own.db"), watch);
         await own.MigrateAsync(default);
         var put = new Statement("insert into settings (name, value) values ($1, 'x')", Column.Str);
-        async Task<bool> PutAsync(IStepSession session, string name)
+        async Task<bool> PutAsync(ITransaction session, string name)
         {
             await session.CommitAsync([put.With(name)]);
             return true;

@@ -2,9 +2,14 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -25,7 +30,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
     public T Get<T>() where T : notnull => services!.GetRequiredService<T>();
     internal IStore Store => Get<IStore>();
     public CaseRunner Runner => Get<CaseRunner>();
-    public CaseLooks Looks => Get<CaseLooks>();
+    public CaseDryRun Looks => Get<CaseDryRun>();
 
     internal static OrganisationId Cell => DemoProvince.MainCell;
 
@@ -72,7 +77,7 @@ public abstract class StoreUnderTest : IAsyncLifetime
         GC.SuppressFinalize(this);
     }
 
-    internal OrganisationDirectory Directory => Get<RegisterCache>().Current.Directory;
+    internal OrganisationDirectory Directory => Get<ReferenceDataCache>().Current.Directory;
 
     internal static Position Holder(string role, OrganisationId organisation) => DemoProvince.Small().Positions.First(position => position.Role == role && position.Organisation == organisation);
 

@@ -2,9 +2,13 @@ using System.Collections.Immutable;
 using System.Text;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Procedures.Api.Cases;
-using Procedures.Api.Operation;
 using Procedures.Api.Storage;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -77,7 +81,7 @@ public sealed class TestCopyTests : IAsyncLifetime
         }).Build()).BuildServiceProvider();
         await tried.PrepareStorageAsync();
         (await tried.GetRequiredService<Verification>().RunAsync()).ShouldSatisfyAllConditions(report => report.Faults.ShouldBeEmpty(), report => report.Cases.ShouldBe(1));
-        (await tried.GetRequiredService<CaseReads>().FindAsync(ReadScope.Clock, secret.Id)).ShouldBeNull();
+        (await tried.GetRequiredService<CaseStore>().FindAsync(ReadScope.Clock, secret.Id)).ShouldBeNull();
     }
 
     [Fact]

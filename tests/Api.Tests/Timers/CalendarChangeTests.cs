@@ -1,9 +1,12 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Faults;
-using Procedures.Api.WorkingDays;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -23,13 +26,13 @@ public abstract class CalendarChangeTests
     private protected static Viewer Administrator(TimersHost host)
     {
         var post = TimersHost.As(Roles.Administrator, DemoProvince.Province);
-        return Viewer.Of("-", post.Person!.Value, "-", post.Name, host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        return Viewer.Of("-", post.Person!.Value, "-", post.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
     }
 
     private static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) => (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
 
     private protected static async Task<int> RecountedAsync(TimersHost host, CaseState @case) =>
-        (await host.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Count(changed => changed.Change == "recounted");
+        (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Count(changed => changed.Change == "recounted");
 
     private static CalendarRequest Off(int? organisation, string day) => new(organisation, day, "off", "Nghỉ bão", "Storm", "Công văn", "UBND xã Mẫu 01", "12/UBND", "2026-01-05", "confirmed", "Bão số 1");
 
@@ -37,7 +40,7 @@ public abstract class CalendarChangeTests
     public async Task A_change_is_seen_before_it_is_made_carried_out_once_and_taken_back()
     {
         await using var host = await StartAsync();
-        var (acts, recounts) = (host.Get<CalendarActs>(), host.Get<Recounts>());
+        var (acts, recounts) = (host.Get<CalendarCommands>(), host.Get<Recounts>());
         var @case = await host.ReceivedAsync(ReceivedOn);
         var later = await host.ReceivedAsync(ReceivedOn, "Người xin vào Đảng 015", SmallProcedures.SecretCeremony);
 
@@ -51,7 +54,7 @@ public abstract class CalendarChangeTests
         await recounts.RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Moved);
         (await DueAsync(host, later)).ShouldBe(Moved);
-        (await host.Get<CaseReads>().FindAsync(ReadScope.Clock, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Last().Reason.ShouldBe("Lịch làm việc: bỏ dòng ngày 10/01/2026");
+        (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Last().Reason.ShouldBe("Lịch làm việc: bỏ dòng ngày 10/01/2026");
         var done = (await acts.ChangeAsync(change!.Id, Language.Vietnamese))!;
         (done.Done, done.Total, done.Recounted).ShouldBe((true, 1, 1));
         (await recounts.RunAsync()).ShouldBe(0);
@@ -68,7 +71,7 @@ public abstract class CalendarChangeTests
     public async Task A_day_of_an_organisation_moves_its_cases_and_those_below_and_no_others()
     {
         await using var host = await StartAsync();
-        var acts = host.Get<CalendarActs>();
+        var acts = host.Get<CalendarCommands>();
         var @case = await host.ReceivedAsync(ReceivedOn);
 
         (await acts.PreviewAsync(Administrator(host), Off(DemoProvince.GrassrootsCell.Value, "2026-02-09"), Language.Vietnamese)).Preview!.Count.ShouldBe(0);
@@ -86,11 +89,11 @@ public abstract class CalendarChangeTests
     public async Task A_row_needs_a_reason_and_a_document_unless_it_is_assumed_and_a_right()
     {
         await using var host = await StartAsync();
-        var acts = host.Get<CalendarActs>();
+        var acts = host.Get<CalendarCommands>();
         var (_, refused) = await acts.PreviewAsync(Administrator(host), new CalendarRequest(null, "31/02", null, " ", null, null, null, null, "2027-01-01", "reported", null), Language.Vietnamese);
         refused!.Errors.Keys.ShouldBe(["day", "documentDate", "documentType", "issuer", "kind", "name", "number", "reason"], ignoreOrder: true);
         (await acts.PreviewAsync(Administrator(host), Off(null, "2026-02-09") with { State = "assumed", DocumentType = null, Issuer = null, Number = null, DocumentDate = null }, Language.Vietnamese)).Refusal.ShouldBeNull();
-        var officer = Viewer.Of("-", TimersHost.Officer.Person!.Value, "-", "-", host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        var officer = Viewer.Of("-", TimersHost.Officer.Person!.Value, "-", "-", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
         (await acts.EnterAsync(officer, Off(null, "2026-02-09"), Language.Vietnamese)).Refusal!.Code.ShouldBe("not-allowed");
         (await acts.RemoveAsync(Administrator(host), null, new DateOnly(2026, 3, 3), "x", Language.Vietnamese)).Refusal!.Code.ShouldBe("not-found");
         (await acts.RemoveAsync(Administrator(host), null, MadeUp, " ", Language.Vietnamese)).Refusal!.Code.ShouldBe("reason-missing");
@@ -120,7 +123,7 @@ public sealed class PostgresCalendarChangeTests(PostgresServer server) : Calenda
         {
             try
             {
-                change = (await host.Get<CalendarActs>().RemoveAsync(Administrator(host), null, MadeUp, "Thử", Language.Vietnamese)).Change;
+                change = (await host.Get<CalendarCommands>().RemoveAsync(Administrator(host), null, MadeUp, "Thử", Language.Vietnamese)).Change;
             }
             catch (Exception) when (watch.Died)
             {
@@ -139,6 +142,6 @@ public sealed class PostgresCalendarChangeTests(PostgresServer server) : Calenda
 
         await host.Get<Recounts>().RunAsync();
         foreach (var @case in cases) (await RecountedAsync(host, @case)).ShouldBe(1);
-        (await host.Get<CalendarActs>().ChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeTrue();
+        (await host.Get<CalendarCommands>().ChangeAsync(change!.Id, Language.Vietnamese))!.Done.ShouldBeTrue();
     }
 }

@@ -1,6 +1,9 @@
-using Procedures.Api.Mail;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Tests;
 
@@ -95,9 +98,9 @@ public class ClockAdvanceTests
     {
         await using var host = await TimersHost.StartAsync("2026-02-13T08:00");
         for (var i = 0; i < 40; i++) await host.ReceivedAsync(LastDayBeforeTet, $"Người xin vào Đảng {i:000}");
-        await host.Clock.MoveToAsync(CaseClockAt("2026-03-20T07:30"), host.Get<Settings>());
+        await host.Clock.MoveToAsync(CaseClockAt("2026-03-20T07:30"), host.Get<SettingStore>());
 
-        var work = host.Get<Api.Timers.DueWork>();
+        var work = host.Get<DueWork>();
         var runs = await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => work.RunDueAsync(host.Clock.Now))));
 
         runs.Sum(run => run.Reminders).ShouldBe(40);
@@ -105,5 +108,5 @@ public class ClockAdvanceTests
     }
 
     private static string Day(ReceivedMail mail) => mail.Date.ToOffset(TimeSpan.FromHours(7)).ToString("dd/MM HH:mm");
-    private static Instant CaseClockAt(string time) => Cases.CaseClock.Parse(time)!.Value;
+    private static Instant CaseClockAt(string time) => CaseClock.Parse(time)!.Value;
 }

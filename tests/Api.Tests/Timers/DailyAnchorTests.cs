@@ -1,5 +1,5 @@
-using Procedures.Api.Storage;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Backup;
 
 namespace Procedures.Api.Tests.Timers;
 
@@ -19,13 +19,13 @@ public sealed class DailyAnchorTests
         await host.MoveToAsync("2026-01-06T01:00");
         await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => Task.Run(() => anchor.RunDueAsync(host.Clock.Now))));
         (await DaysAsync(host)).ShouldBe([new(2026, 1, 5), new(2026, 1, 4)]);
-        (await host.Get<Anchors>().ListAsync(null)).Items[0].Entries.ShouldBeGreaterThan(0);
+        (await host.Get<AnchorStore>().ListAsync(null)).Items[0].Entries.ShouldBeGreaterThan(0);
 
         // the host was down for three nights
         await anchor.RunDueAsync(Instant.StartOf(new(2026, 1, 9)) + TimeSpan.FromHours(7));
         (await DaysAsync(host))[0].ShouldBe(new DateOnly(2026, 1, 8));
-        (await host.Get<Anchors>().CheckAsync()).ShouldSatisfyAllConditions(report => report.Anchors.ShouldBe(3), report => report.IsWhole.ShouldBeTrue());
+        (await host.Get<AnchorStore>().CheckAsync()).ShouldSatisfyAllConditions(report => report.Anchors.ShouldBe(3), report => report.IsWhole.ShouldBeTrue());
     }
 
-    private static async Task<DateOnly[]> DaysAsync(TimersHost host) => [.. (await host.Get<Anchors>().ListAsync(null)).Items.Select(anchor => anchor.Day)];
+    private static async Task<DateOnly[]> DaysAsync(TimersHost host) => [.. (await host.Get<AnchorStore>().ListAsync(null)).Items.Select(anchor => anchor.Day)];
 }

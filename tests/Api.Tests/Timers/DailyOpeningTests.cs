@@ -1,5 +1,5 @@
-using Procedures.Api.Seeds;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Demo;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 using Procedures.Tests;
 
@@ -33,7 +33,7 @@ public class ManyDeadlinesTests(ITestOutputHelper log)
             opened.ShouldAllBe(result => result is RunResult.Done);
         }
         var due = ((RunResult.Done)await host.Runner.OpenAsync(SmallProcedures.Due, Opening(Count))).Case.Deadlines.Values.Single().Due;
-        await host.Clock.MoveToAsync(Instant.StartOf(due.AddDays(1)), host.Get<Settings>());
+        await host.Clock.MoveToAsync(Instant.StartOf(due.AddDays(1)), host.Get<SettingStore>());
         await host.Get<DailyOpenings>().RunDueAsync(host.Clock.Now);
 
         var clock = Stopwatch.StartNew();

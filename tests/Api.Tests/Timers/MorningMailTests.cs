@@ -1,10 +1,15 @@
 using AngleSharp.Html.Parser;
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Digests;
-using Procedures.Api.Mail;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Timers;
 using Procedures.Api.Tests.Faults;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -26,7 +31,7 @@ public abstract class MorningMailTests
 
     private protected static async Task<OutboxEnvelope[]> MorningsAsync(TimersHost host) => [.. (await host.EnvelopesAsync()).Where(mail => mail.Kind == MailKinds.Morning)];
     private static string[] Of(IEnumerable<OutboxEnvelope> mails, Actor reader) => [.. mails.Where(mail => mail.Name == reader.Name).Select(mail => mail.QueuedAt.InVietnam.ToString("dd/MM HH:mm"))];
-    private static Viewer Eyes(TimersHost host, Actor reader) => Viewer.Of("-", reader.Person!.Value, "-", reader.Name, host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+    private static Viewer Eyes(TimersHost host, Actor reader) => Viewer.Of("-", reader.Person!.Value, "-", reader.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
 
     [Fact]
     public async Task Who_has_work_hears_of_it_when_a_rung_says_so_those_above_when_it_is_late_and_nobody_on_a_day_off()
@@ -52,7 +57,7 @@ public abstract class MorningMailTests
         await using var host = await StartAsync();
         await host.ReceivedAsync(ReceivedOn);
         await host.MoveToAsync("2026-02-23T07:31");
-        var (mails, schedules) = (host.Get<MorningMails>(), host.Get<Schedules>());
+        var (mails, schedules) = (host.Get<MorningMails>(), host.Get<ScheduleStore>());
         var morning = CaseClock.Parse("2026-02-23T07:45")!.Value;
         (await mails.NextAsync()).ShouldBe(morning);
 
@@ -148,7 +153,7 @@ public abstract class MorningMailTests
         await using var server = await SmtpPeer.StartAsync();
         await using var host = await StartAsync(server.Settings());
         await host.Get<DefinitionStore>().ImportAsync(SmallProcedures.MonthlyJson, publish: true);
-        await host.Get<FirstDays>().SetAsync(SmallProcedures.Monthly, host.Clock.Today);
+        await host.Get<FirstDayStore>().SetAsync(SmallProcedures.Monthly, host.Clock.Today);
         await host.MoveToAsync("2026-01-08T08:00");
         (await host.CasesAsync(SmallProcedures.Monthly)).ShouldNotBeEmpty();
         (await MorningsAsync(host)).ShouldBeEmpty();

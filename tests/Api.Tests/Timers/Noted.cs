@@ -1,5 +1,7 @@
 using System.Text.Json;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Timers;
@@ -11,7 +13,7 @@ internal static class Noted
     /// <param name="state">null: it counts</param>
     public static async Task AddAsync(TimersHost host, string kind, MemberRecord member, DateOnly from, object values, OrganisationId? at = null, string? state = null)
     {
-        var path = (await host.Get<RegisterCache>().RefreshAsync()).Directory.PathAt(at ?? member.Cell, host.Clock.Today);
+        var path = (await host.Get<ReferenceDataCache>().RefreshAsync()).Directory.PathAt(at ?? member.Cell, host.Clock.Today);
         await host.Get<IStore>().WriteAsync([StepStatements.AddRecord.With(kind, member.Id, null, path, from, null, host.Clock.Now, "import", state, null, JsonSerializer.Serialize(values))]);
     }
 

@@ -1,9 +1,17 @@
 using System.Text.Json;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Setup;
+using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Faults;
-using Procedures.Api.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -97,7 +105,7 @@ public abstract class PeriodOpeningTests
         foreach (var (state, period) in new[] { ("official", "tháng 1/2026"), ("probationary", "quý I/2026") })
         {
             var before = members.Count;
-            await foreach (var member in host.Get<DueReads>().MembersAsync(state, host.Clock.Today, default)) members.Add($"{member.Name}, {period}");
+            await foreach (var member in host.Get<DueWorkStore>().MembersAsync(state, host.Clock.Today, default)) members.Add($"{member.Name}, {period}");
             members.Count.ShouldBeGreaterThan(before);
         }
         opened.ShouldBe(members.Order(StringComparer.Ordinal));
@@ -110,9 +118,9 @@ public abstract class PeriodOpeningTests
         await PublishAsync(host, SmallProcedures.Proposals, SmallProcedures.ProposalsJson);
         foreach (var topic in new[] { "Sửa cầu", "Sửa đường" }) await host.CompleteAsync((await OpenAsync(host, SmallProcedures.Proposals)).ShouldBeOfType<RunResult.Done>().Case, "propose", "done", new { topic });
         await OpenAsync(host, SmallProcedures.Proposals);
-        var cell = host.Get<RegisterCache>().Current.Directory.NameOf(DemoProvince.MainCell);
+        var cell = host.Get<ReferenceDataCache>().Current.Directory.NameOf(DemoProvince.MainCell);
         (await host.CasesAsync(SmallProcedures.Proposals)).Select(row => row.SubjectName).ShouldBe(["Sửa cầu", "Sửa đường", cell], ignoreOrder: true);
-        var inbox = await host.Get<InboxReads>().ReadAsync(ReadScope.Of(TimersHost.Secretary.Person!.Value, host.Get<RegisterCache>().Current.Directory, host.Clock.Today), InboxBox.Mine);
+        var inbox = await host.Get<InboxStore>().ReadAsync(ReadScope.Of(TimersHost.Secretary.Person!.Value, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today), InboxBox.Mine);
         inbox.Items.Select(item => item.SubjectName).ShouldBe(["Sửa cầu", "Sửa đường", cell], ignoreOrder: true);
     }
 
@@ -122,7 +130,7 @@ public abstract class PeriodOpeningTests
     private static async Task PublishAsync(TimersHost host, string procedure, string json)
     {
         await host.Get<DefinitionStore>().ImportAsync(json, publish: true);
-        await host.Get<FirstDays>().SetAsync(procedure, host.Clock.Today);
+        await host.Get<FirstDayStore>().SetAsync(procedure, host.Clock.Today);
     }
 
     private static async Task AddCellsAsync(TimersHost host, int count)
@@ -135,7 +143,7 @@ public abstract class PeriodOpeningTests
 
     private static async Task<int> CellsAsync(TimersHost host)
     {
-        var (directory, today) = ((await host.Get<RegisterCache>().RefreshAsync()).Directory, host.Clock.Today);
+        var (directory, today) = ((await host.Get<ReferenceDataCache>().RefreshAsync()).Directory, host.Clock.Today);
         return directory.All.Count(one => one.Exists(today) && OrganisationTypes.IsCell(directory.TypeAt(one.Id, today)));
     }
 }

@@ -1,5 +1,4 @@
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Access;
 using Procedures.Organisations;
 using Procedures.Tests;
 
@@ -26,8 +25,8 @@ public class QuartzTests
         using var folder = new TemporaryFolder();
         await using (var host = await TimersHost.StartAsync(clock: null, server.Settings(), sqlite: folder.File("procedures.db")))
         {
-            var account = (await host.Get<Accounts>().OfAsync(TimersHost.Officer.Person!.Value))!;
-            await host.Get<Accounts>().SaveAsync(account with { Email = "slow.officer@demo.example" });
+            var account = (await host.Get<AccountStore>().OfAsync(TimersHost.Officer.Person!.Value))!;
+            await host.Get<AccountStore>().SaveAsync(account with { Email = "slow.officer@demo.example" });
             await host.QueueAsync(await host.ReceivedAsync(host.Clock.Today), mails);
             await server.MailsAsync(1);
         }

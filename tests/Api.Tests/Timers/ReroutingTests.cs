@@ -1,10 +1,16 @@
 using System.Text.Json;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Storage;
-using Procedures.Api.Timers;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -62,7 +68,7 @@ public abstract class ReroutingTests
         var id = (await OpenAsync(host, 1))[0];
         await host.MoveToAsync("2026-01-05T09:00");
         await AwayAsync(host, new(2026, 1, 7), new(2026, 1, 30));
-        await host.Clock.MoveToAsync(CaseClock.Parse("2026-01-20T10:00")!.Value, host.Get<Settings>());
+        await host.Clock.MoveToAsync(CaseClock.Parse("2026-01-20T10:00")!.Value, host.Get<SettingStore>());
         (await host.Get<Rerouting>().RunDueAsync(host.Clock.Now)).ShouldBe(1);
         (await WhoAsync(host, id)).ShouldBe($"{Substitute} substitute");
         (await host.Get<Rerouting>().RunDueAsync(host.Clock.Now)).ShouldBe(0);
@@ -100,7 +106,7 @@ public abstract class ReroutingTests
                 cases = await OpenAsync(first, count);
                 await first.MoveToAsync("2026-01-05T09:00");
                 await AwayAsync(first, new(2026, 1, 6), new(2026, 1, 9));
-                await first.Clock.MoveToAsync(CaseClock.Parse("2026-01-06T08:00")!.Value, first.Get<Settings>());
+                await first.Clock.MoveToAsync(CaseClock.Parse("2026-01-06T08:00")!.Value, first.Get<SettingStore>());
                 death.Arm(n);
                 try
                 {
@@ -132,7 +138,7 @@ public abstract class ReroutingTests
         var cases = await OpenAsync(host, 40);
         await host.MoveToAsync("2026-01-05T09:00");
         await AwayAsync(host, new(2026, 1, 6), new(2026, 1, 9));
-        await host.Clock.MoveToAsync(CaseClock.Parse("2026-01-06T08:00")!.Value, host.Get<Settings>());
+        await host.Clock.MoveToAsync(CaseClock.Parse("2026-01-06T08:00")!.Value, host.Get<SettingStore>());
         await using var other = await AlsoAsync();
         var counts = await Task.WhenAll(new[] { host, other ?? host, host, other ?? host }.Select(one => Task.Run(() => one.Get<Rerouting>().RunDueAsync(one.Clock.Now))));
         counts.Sum().ShouldBe(40);
@@ -192,10 +198,10 @@ public abstract class ReroutingTests
         string.Join(", ", (await host.StateAsync(id)).WorkItems.Values.Single().Assignees.Select(one => $"{one.Person} {one.How}"));
 
     private static async Task<int> InboxAsync(TimersHost host, PersonId person) =>
-        (await host.Get<InboxReads>().ReadAsync(ReadScope.Of(person, host.Get<RegisterCache>().Current.Directory, host.Clock.Today), InboxBox.Mine)).Items.Length;
+        (await host.Get<InboxStore>().ReadAsync(ReadScope.Of(person, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today), InboxBox.Mine)).Items.Length;
 
     private static async Task<WorkItemAssigned[]> ReroutedAsync(TimersHost host, CaseId id) =>
-        [.. (await host.Get<CaseReads>().FindAsync(ReadScope.Clock, id))!.Entries.SelectMany(entry => entry.Events).OfType<WorkItemAssigned>().Where(one => one.Act == "rerouted")];
+        [.. (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, id))!.Entries.SelectMany(entry => entry.Events).OfType<WorkItemAssigned>().Where(one => one.Act == "rerouted")];
 
     private static async Task WholeAsync(TimersHost host)
     {

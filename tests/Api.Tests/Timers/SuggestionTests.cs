@@ -1,9 +1,13 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
-using Procedures.Api.Suggestions;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 using Procedures.Tests;
 
@@ -107,12 +111,12 @@ public abstract class SuggestionTests
     internal static async Task ImportAsync(TimersHost host, string procedure) =>
         await host.Get<DefinitionStore>().ImportAsync(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "workflows", procedure, "workflow.json")), publish: true);
 
-    internal static SuggestedWork SuggestedBy(TimersHost host) => new(host.Get<SuggestionStore>(), host.Runner, host.Get<RegisterCache>(), host.Clock, host.Get<Views>());
+    internal static SuggestedWork SuggestedBy(TimersHost host) => new(host.Get<SuggestionStore>(), host.Runner, host.Get<ReferenceDataCache>(), host.Clock, host.Get<Views>());
 
     private static Viewer As(TimersHost host, string role, OrganisationId organisation)
     {
         var post = TimersHost.Demo.Positions.First(one => one.Role == role && one.Organisation == organisation);
-        return Viewer.Of("", post.Person, "", post.Name, host.Get<RegisterCache>().Current.Directory, host.Clock.Today);
+        return Viewer.Of("", post.Person, "", post.Name, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);
     }
 }
 

@@ -3,17 +3,25 @@ using System.Text.Json;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Procedures.Api.Access;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Lists;
-using Procedures.Api.Mail;
-using Procedures.Api.Organisations;
-using Procedures.Api.Own;
-using Procedures.Api.Seeds;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
-using Procedures.Api.Timers;
-using Procedures.Api.WorkItems;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Setup;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -49,7 +57,7 @@ internal sealed class TimersHost : IAsyncDisposable
         Func<RegisterSeed, RegisterSeed>? register = null)
     {
         var folder = new TemporaryFolder();
-        var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
+        var builder = Microsoft.Extensions.Hosting.Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         var settings = new Dictionary<string, string?>(smtp ?? new Dictionary<string, string?>())
         {
             ["Database:Sqlite"] = sqlite ?? folder.File("procedures.db"),
@@ -108,7 +116,7 @@ internal sealed class TimersHost : IAsyncDisposable
 
     public Task<ClockRun> MoveToAsync(string to) => Get<IClockAdvance>().MoveToAsync(CaseClock.Parse(to)!.Value);
 
-    public async Task<CaseState> StateAsync(CaseId id) => (await Get<CaseReads>().FindAsync(ReadScope.Clock, id))!.State;
+    public async Task<CaseState> StateAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.Clock, id))!.State;
 
     public async Task<ImmutableArray<CaseListRow>> CasesAsync(string procedure)
     {
@@ -116,7 +124,7 @@ internal sealed class TimersHost : IAsyncDisposable
         string? cursor = null;
         do
         {
-            var page = await Get<CaseReads>().ListAsync(ReadScope.Clock, new CaseFilter(procedure, Cursor: cursor));
+            var page = await Get<CaseStore>().ListAsync(ReadScope.Clock, new CaseFilter(procedure, Cursor: cursor));
             rows.AddRange(page.Items);
             cursor = page.Next;
         }
@@ -149,7 +157,7 @@ internal sealed class TimersHost : IAsyncDisposable
         await definitions.ImportAsync(SmallProcedures.DailyJson, publish: true);
         await definitions.ImportAsync(SmallProcedures.DueJson, publish: true);
         // the shipped meetings would open for every cell beside whatever a test looks at
-        foreach (var procedure in definitions.Published.Where(one => one.Start.Openings.IsEmpty)) await Get<FirstDays>().SetAsync(procedure.Id, Clock.Today);
+        foreach (var procedure in definitions.Published.Where(one => one.Start.Openings.IsEmpty)) await Get<FirstDayStore>().SetAsync(procedure.Id, Clock.Today);
     }
 
     private static JsonElement Json(object data) => JsonSerializer.SerializeToElement(data);

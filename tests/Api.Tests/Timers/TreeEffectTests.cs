@@ -1,7 +1,10 @@
 using System.Text.Json;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Tests;
@@ -23,7 +26,7 @@ public abstract class TreeEffectTests
         var members = Members();
         var @case = await host.CompleteAsync(await OpenAsync(host), "elect", "done", new { elected = members.Take(3).Select(member => new { member = member.Value }), secretary = members[1].Value, founded = "Chi bộ thôn mới" });
 
-        var directory = (await host.Get<RegisterCache>().RefreshAsync()).Directory;
+        var directory = (await host.Get<ReferenceDataCache>().RefreshAsync()).Directory;
         directory.Body(DemoProvince.MainCell, Bodies.CellCommittee, host.Clock.Today).Select(seat => seat.Person).ShouldBe(members.Take(3), ignoreOrder: true);
         directory.AllPostsAt(DemoProvince.MainCell).Where(post => post.Role == Roles.CellSecretary && post.Covers(host.Clock.Today)).ShouldHaveSingleItem().Person.ShouldBe(members[1]);
         directory.ParentAt(directory.All.Single(one => one.Name == "Chi bộ thôn mới").Id, host.Clock.Today).ShouldBe(DemoProvince.MainCommittee);
@@ -42,7 +45,7 @@ public abstract class TreeEffectTests
         var cases = new List<CaseState>();
         for (var n = 0; n < 4; n++) cases.Add(await OpenAsync(host));
         await Task.WhenAll(cases.Select((one, n) => Task.Run(() => host.CompleteAsync(one, "elect", "done", new { elected = Array.Empty<object>(), founded = $"Chi bộ mới {n}" }))));
-        var made = (await host.Get<RegisterCache>().RefreshAsync()).Directory.All.Where(one => one.Name.StartsWith("Chi bộ mới ", StringComparison.Ordinal)).ToArray();
+        var made = (await host.Get<ReferenceDataCache>().RefreshAsync()).Directory.All.Where(one => one.Name.StartsWith("Chi bộ mới ", StringComparison.Ordinal)).ToArray();
         made.Length.ShouldBe(4);
         made.Select(one => one.Code).ShouldBeUnique();
         await WholeAsync(host);

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -31,7 +31,7 @@ internal sealed class ApprovalWork
     private readonly Actor[] secretaries;
     private int opened;
 
-    public ApprovalWork(Register register, DateOnly today)
+    public ApprovalWork(ReferenceData register, DateOnly today)
     {
         var directory = register.Directory;
         cells = [.. directory.All.Where(one => OrganisationTypes.IsCell(directory.TypeAt(one.Id, today))).Select(one => one.Id)];

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Benchmarks.Approval;
 using Procedures.Running;
 
@@ -57,7 +57,7 @@ internal static class Filler
         // one row for the case as it stands in the end
         var last = new StepRows();
         last.AddCase(null, before!, path, true);
-        last.AddSubject(null, before!, StepRows.SubjectKey(open.Subject, host.Get<Settings>().SubjectKey), another: false);
+        last.AddSubject(null, before!, StepRows.SubjectKey(open.Subject, host.Get<SettingStore>().SubjectKey), another: false);
         calls.AddRange(last.Calls.Select(call => call.Statement == StepStatements.InsertCase ? call with { Values = [.. call.Values[..17], head, .. call.Values[18..]] } : call));
         return calls;
     }

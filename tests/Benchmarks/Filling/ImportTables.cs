@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Benchmarks.Filling;
 

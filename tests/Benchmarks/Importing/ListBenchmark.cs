@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Globalization;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Imports.Writing;
-using Procedures.Api.Lists;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 
 namespace Procedures.Benchmarks.Importing;

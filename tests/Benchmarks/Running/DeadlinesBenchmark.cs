@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Procedures.Api.Storage;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Database;
 using Procedures.Benchmarks.Approval;
 
 namespace Procedures.Benchmarks.Running;
@@ -21,7 +21,7 @@ internal static class DeadlinesBenchmark
             "acted on", "seconds", "per second", "other steps alone p50/p99 ms", "other steps meanwhile p50/p99 ms");
         await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(2)));
         var alone = await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(3)));
-        await host.Clock.MoveToAsync(Due, host.Get<Settings>());
+        await host.Clock.MoveToAsync(Due, host.Get<SettingStore>());
         var (run, seconds) = (DueRun.Nothing, 0.0);
         var meanwhile = await Officials.WorkAsync(host, work, async () =>
         {

@@ -1,10 +1,8 @@
 using System.Diagnostics;
-using Procedures.Api.Access;
-using Procedures.Api.Imports;
-using Procedures.Api.Imports.Reading;
-using Procedures.Api.Imports.Writing;
-using Procedures.Api.Lists;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 
 namespace Procedures.Benchmarks.Running;
@@ -25,7 +23,7 @@ internal static class ImportBenchmark
         {
             await using (var to = File.Create(path)) Write(to, directory);
             var before = Memory();
-            var (acts, reader) = (host.Get<ImportActs>(), host.Get<ImportReader>());
+            var (acts, reader) = (host.Get<ImportCommands>(), host.Get<ImportReader>());
             var first = await ReadAsync("preview");
             await TimedAsync("confirmed", () => acts.ConfirmAsync(viewer, first));
             await ReadAsync("preview of the same file again");

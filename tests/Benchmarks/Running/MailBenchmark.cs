@@ -1,6 +1,7 @@
 using System.Diagnostics;
-using Procedures.Api.Mail;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
 using Procedures.Benchmarks.Approval;
 using Procedures.Benchmarks.Steps;
 using Procedures.Tests;

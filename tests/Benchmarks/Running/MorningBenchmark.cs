@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Procedures.Api.Storage;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Setup;
 using Procedures.Benchmarks.Approval;
 
 namespace Procedures.Benchmarks.Running;
@@ -14,7 +14,7 @@ internal static class MorningBenchmark
     {
         await using var host = await Host.StartAsync(await databases.NewAsync());
         await host.SeedAsync(allMembers: true);
-        await host.Get<FirstDays>().SetAsync(Meeting, host.Clock.Today);
+        await host.Get<FirstDayStore>().SetAsync(Meeting, host.Clock.Today);
         var work = new ApprovalWork(host.Register, host.Clock.Today);
         var table = new Table($"A monthly morning, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})", "meetings opened", "seconds", "per second", "other steps alone p50/p99 ms", "other steps meanwhile p50/p99 ms");
         await Officials.WorkAsync(host, work, () => Task.Delay(TimeSpan.FromSeconds(2)));

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
 using Procedures.Organisations;
 
 namespace Procedures.Benchmarks.Running;

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -35,7 +34,7 @@ internal sealed class RatedMembers(Host host)
                 cases.Add(result is RunResult.Done opened ? opened.Case.Id : throw new InvalidOperationException($"Not opened: {result}"));
         while (await WaitingAsync(cases, step) is { Length: > 0 } waiting)
         {
-            var offers = await host.Get<CaseLooks>().OfferManyAsync(waiting);
+            var offers = await host.Get<CaseDryRun>().OfferManyAsync(waiting);
             var commands = waiting.Select((one, at) => (one.Case.Id, (Command)new CompleteWorkItem(one.Item.Id, null, offers[at].Outcomes.FirstOrDefault()?.Outcome.Id, DataOf(offers[at], best: at % 5 == 0), TicksOf(offers[at].Step!), null, null) { By = one.By })).ToArray();
             if ((await host.Runner.HandleInOrderAsync(commands)).OfType<RunResult.Refused>().FirstOrDefault() is { } refused)
                 throw new InvalidOperationException($"{waiting[0].Item.Step}: {refused.Refusal.Sentence} {string.Join(' ', refused.Refusal.Errors.SelectMany(error => error.Value.Select(text => $"{error.Key}: {text}")))}");
@@ -48,17 +47,17 @@ internal sealed class RatedMembers(Host host)
     {
         var state = (await StatesAsync([id]))[id];
         var item = state.WorkItems.Values.Single();
-        var offer = await host.Get<CaseLooks>().OfferAsync(state, item.Id, ActorOf(item));
+        var offer = await host.Get<CaseDryRun>().OfferAsync(state, item.Id, ActorOf(item));
         var head = offer.Step!.Together!.Header.Append(GradedFields.ListFor).Where(field => offer.Examples.TryGetProperty(field, out var value) && value.ValueKind != JsonValueKind.Null).ToDictionary(field => field, field => offer.Examples.GetProperty(field));
         if (offer.Step.Field(GradedFields.ListFor) is not null) head[GradedFields.ListFor] = head[VoteSheetFields.Present];
         head[VoteSheetFields.SecondPerson] = JsonSerializer.SerializeToElement(second.Value);
         return head;
     }
 
-    private async Task<SheetLook[]> WaitingAsync(IReadOnlyCollection<CaseId> cases, string step)
+    private async Task<SheetDryRun[]> WaitingAsync(IReadOnlyCollection<CaseId> cases, string step)
     {
         var states = await StatesAsync(cases);
-        return [.. cases.Select(id => (State: states[id], Item: states[id].WorkItems.Values.First())).Where(one => one.Item.Step != step).Select(one => new SheetLook(one.State, one.Item, ActorOf(one.Item)))];
+        return [.. cases.Select(id => (State: states[id], Item: states[id].WorkItems.Values.First())).Where(one => one.Item.Step != step).Select(one => new SheetDryRun(one.State, one.Item, ActorOf(one.Item)))];
     }
 
     private Task<Dictionary<CaseId, CaseState>> StatesAsync(IEnumerable<CaseId> cases) => StoredCases.ReadAsync(queries => host.Store.ReadAsync(default, queries), cases);

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json;
-using Procedures.Api.Access;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Benchmarks.Approval;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -104,7 +107,7 @@ internal static class RatingBenchmark
 
     private static async Task CompleteAsync(Host host, CaseId id, string? outcome, string role, object data)
     {
-        var item = (await host.Get<CaseReads>().FindAsync(ReadScope.Clock, id))!.State.WorkItems.Values.Single();
+        var item = (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, id))!.State.WorkItems.Values.Single();
         if (await host.Runner.HandleAsync(id, new CompleteWorkItem(item.Id, null, outcome, JsonSerializer.SerializeToElement(data), ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = As(role, host) }) is RunResult.Refused refused)
             throw new InvalidOperationException($"{item.Step}: {refused.Refusal}");
     }

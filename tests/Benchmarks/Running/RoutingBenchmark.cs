@@ -1,6 +1,8 @@
 using System.Diagnostics;
-using Procedures.Api.Storage;
-using Procedures.Api.Timers;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Benchmarks.Steps;
 using Procedures.Organisations;
 
@@ -19,12 +21,12 @@ internal static class RoutingBenchmark
         var table = new Table($"Open work follows a change over the whole province, {Table.Count(openCases)} open cases, {databases.Name} (idle before: {Table.Percent(await Machine.IdleAsync())})", "change", "given to others", "seconds", "cases per second");
         await rerouting.RunDueAsync(host.Clock.Now);
 
-        await host.Get<IStore>().WriteAsync([Reroutings.Adding(new(RoutingChangeKind.Place, host.Register.Directory.Root, [], new Text("Thay đổi toàn tỉnh.")))]);
+        await host.Get<IStore>().WriteAsync([ReroutingStore.Adding(new(RoutingChangeKind.Place, host.Register.Directory.Root, [], new Text("Thay đổi toàn tỉnh.")))]);
         await MeasureAsync("the province's place: every open case is looked at", () => rerouting.FollowAsync());
 
         var tomorrow = host.Clock.Today.AddDays(1);
         await host.Get<IStore>().WriteAsync([EveryOfficerAway.With(tomorrow), DefinitionStore.MoveVersion.With()]);
-        await host.Clock.MoveToAsync(Instant.StartOf(tomorrow) + TimeSpan.FromHours(5), host.Get<Settings>());
+        await host.Clock.MoveToAsync(Instant.StartOf(tomorrow) + TimeSpan.FromHours(5), host.Get<SettingStore>());
         await MeasureAsync("every officer away, one morning", () => rerouting.RunDueAsync(host.Clock.Now));
 
         async Task MeasureAsync(string change, Func<Task<int>> run)

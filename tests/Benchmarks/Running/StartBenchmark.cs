@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
 
 namespace Procedures.Benchmarks.Running;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Benchmarks.Approval;
 using Procedures.Running;
 

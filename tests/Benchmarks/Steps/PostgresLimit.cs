@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Npgsql;
 using NpgsqlTypes;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Benchmarks.Steps;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Benchmarks.Steps;
 

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Procedures.Api.Cases;
-using Procedures.Api.Storage;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema;
 using Procedures.Benchmarks.Approval;
 using Procedures.Running;
 
@@ -79,7 +80,7 @@ internal static class CaseOf
 internal sealed class RecordingStore(IStore real, List<ImmutableArray<Call>> commits) : IStore
 {
     public string SkipLocked => real.SkipLocked;
-    public Task<T> RunAsync<T>(Func<IStepSession, Task<T>> step, bool alone, CancellationToken cancel) => real.RunAsync(session => step(new Recording(session, commits)), alone, cancel);
+    public Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel) => real.RunAsync(session => step(new Recording(session, commits)), alone, cancel);
     public Task ReadAsync(CancellationToken cancel, params Query[] queries) => real.ReadAsync(cancel, queries);
     public Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel) => real.WriteAsync(calls, cancel);
     public ProceduresDb Open() => real.Open();
@@ -91,7 +92,7 @@ internal sealed class RecordingStore(IStore real, List<ImmutableArray<Call>> com
     public Task MeasureGrownAsync(CancellationToken cancel) => real.MeasureGrownAsync(cancel);
     public ValueTask DisposeAsync() => real.DisposeAsync();
 
-    private sealed class Recording(IStepSession real, List<ImmutableArray<Call>> commits) : IStepSession
+    private sealed class Recording(ITransaction real, List<ImmutableArray<Call>> commits) : ITransaction
     {
         public Task ReadAsync(params Query[] queries) => real.ReadAsync(queries);
         public Task<int> TakeNumbersAsync(string prefix, int year, int count) => real.TakeNumbersAsync(prefix, year, count);

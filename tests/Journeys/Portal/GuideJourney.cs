@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Procedures.Api.Seeds;
+using Procedures.Api.Host.Demo;
 using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;

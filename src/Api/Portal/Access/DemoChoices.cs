@@ -1,7 +1,8 @@
-using Procedures.Api.Access;
-using Procedures.Api.Cases;
-using Procedures.Api.Seeds;
-using Procedures.Api.Storage;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Portal.Access;
@@ -12,7 +13,7 @@ namespace Procedures.Api.Portal.Access;
 public sealed record DemoChoice(DemoAccountView Account, Text Does, int Open, int Late);
 
 /// <summary>One person of each kind for the demo's sign-in page: of those who hold the post in the main scene one with work, late work first, the highest before the others.</summary>
-internal sealed class DemoChoices(Accounts accounts, InboxReads inbox, CaseClock clock)
+internal sealed class DemoChoices(AccountStore accounts, InboxStore inbox, CaseClock clock)
 {
     private static readonly (string Role, Text Does)[] Kinds =
     [

@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Authentication;
-using Procedures.Api.Access;
-using Procedures.Api.Portal.Lists;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Portal.Access;
 

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Access;
-using Procedures.Api.Campaigns;
-using Procedures.Api.Portal.Forms;
-using Procedures.Api.Portal.Inbox;
-using Procedures.Api.Storage;
-using Procedures.Api.WorkItems;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.WorkItems.Inbox;
+using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 
 namespace Procedures.Api.Portal.Campaigns;
@@ -17,7 +17,7 @@ namespace Procedures.Api.Portal.Campaigns;
 internal static class TypedCases
 {
     /// <summary>The sheet of most of these cases; null: nothing of them is typed by the viewer.</summary>
-    public static async Task<TogetherView?> SheetAsync(IReadOnlyList<SubCaseView> cases, Together reads, Viewer viewer, Language language)
+    public static async Task<BulkCompletionView?> SheetAsync(IReadOnlyList<SubCaseView> cases, BulkCompletionQueries reads, Viewer viewer, Language language)
     {
         if (cases.Where(one => one.Sheet is not null).GroupBy(one => one.Sheet).MaxBy(rows => rows.Count()) is not { } rows || SheetKey.Read(rows.Key) is not { } key) return null;
         var sheet = await reads.ReadAsync(viewer, key, [.. rows.Select(one => WorkItemKey.Parse(one.Work!, null))], language);
@@ -26,7 +26,7 @@ internal static class TypedCases
     }
 
     /// <summary>Keeps what was typed with what is kept of the sheet: fields that have no place in the table stay as they were.</summary>
-    public static async Task KeepAsync(TogetherView sheet, IFormCollection form, SheetDrafts drafts, Viewer viewer)
+    public static async Task KeepAsync(BulkCompletionView sheet, IFormCollection form, SheetDraftStore drafts, Viewer viewer)
     {
         var key = sheet.Sheet!.Value;
         var all = JsonNode.Parse((await drafts.FindAsync(viewer.Person, key))?.Data.GetRawText() ?? "{}")!.AsObject();
@@ -35,7 +35,7 @@ internal static class TypedCases
     }
 
     /// <returns>how many were completed, and what is wrong with the others</returns>
-    public static async Task<(int Saved, FormErrors Errors)> SaveAsync(TogetherView sheet, IFormCollection form, WorkItemActs acts, Viewer viewer, Language language)
+    public static async Task<(int Saved, FormErrors Errors)> SaveAsync(BulkCompletionView sheet, IFormCollection form, WorkItemCommands acts, Viewer viewer, Language language)
     {
         var (typed, saved, wrong) = (new SheetForm(sheet, form), 0, new Dictionary<int, Refusal>());
         var keys = sheet.Rows.Select(row => row.Key).ToList();
@@ -46,6 +46,6 @@ internal static class TypedCases
                 else saved++;
         return (saved, wrong.Count == 0 ? FormErrors.None : SheetErrors.Of(sheet, wrong, language));
 
-        bool IsMarked(TogetherLineView line) => sheet.Own.Any(field => field.Type == "yesNo" && form[FieldPath.Name(SheetForm.Path(line, field.Id))].LastOrDefault() == "true");
+        bool IsMarked(BulkLineView line) => sheet.Own.Any(field => field.Type == "yesNo" && form[FieldPath.Name(SheetForm.Path(line, field.Id))].LastOrDefault() == "true");
     }
 }

@@ -1,4 +1,4 @@
-using Procedures.Api.Cases;
+using Procedures.Api.Application.Cases;
 
 namespace Procedures.Api.Portal.Cases;
 

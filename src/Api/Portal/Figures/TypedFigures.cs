@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Procedures.Api.Figures.Forms;
-using Procedures.Api.Portal.Forms;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Figures;
 
 namespace Procedures.Api.Portal.Figures;

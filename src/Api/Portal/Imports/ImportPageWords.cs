@@ -1,4 +1,6 @@
-using Procedures.Api.Imports;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Imports;
 
 namespace Procedures.Api.Portal.Imports;
 

@@ -1,0 +1,59 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Access;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>What an act on one person decides with, and where it puts what it changes and what to know before.</summary>
+/// <param name="name">of the person</param>
+/// <param name="state">his membership</param>
+/// <param name="hash">of the password that the act sets</param>
+/// <param name="oneTimeEnd">from when on a one-time password given out now is good for nothing</param>
+internal sealed class UserDesk(ActingUser by, PersonId person, string name, string state, Account? account, DateOnly today, string? hash, Instant oneTimeEnd, UserChanges changes)
+{
+    public ActingUser By => by;
+    public string Name => name;
+    public string State => state;
+    public DateOnly Today => today;
+    public string? Hash => hash;
+    public UserChanges Changes => changes;
+    public OrganisationDirectory Directory => changes.Directory;
+    /// <summary>As it stands with what was changed.</summary>
+    public Account? Account { get; private set; } = account;
+    public List<Text> Warnings { get; } = [];
+    /// <summary>What the protocol tells beside who it was about.</summary>
+    public AuditLogEntry Entry { get; set; } = new();
+
+    public void Warn(string vi, string en) => Warnings.Add(new(vi, en));
+
+    public void WarnOfPast(DateOnly from)
+    {
+        if (from >= today) return;
+        var day = Written.Date(from);
+        Warn($"Ngày {day} đã qua. Việc đã làm từ ngày đó giữ nguyên; việc đang mở theo người mới từ hôm nay.", $"{day} is past. What was done since stays as it is; open work follows from today on.");
+    }
+
+    /// <summary>Cases that name the person look again who does their work.</summary>
+    public void Follow(string vi, string en) => changes.Follow([person], new(vi, en));
+
+    /// <returns>no refusal</returns>
+    public Refusal? Put(Account then)
+    {
+        Account = then;
+        changes.Put(then);
+        return null;
+    }
+
+    public Refusal? PutOneTime(Account of) => Put(of.WithOneTime(hash, oneTimeEnd));
+
+    /// <summary>Whether from that day on somebody else is an administrator, without an end, who can sign in.</summary>
+    /// <param name="exceptPost">the one that ends; 0: the person himself does not count</param>
+    public async Task<bool> AnotherAdministratorAsync(DateOnly from, int exceptPost = 0)
+    {
+        var others = Directory.AllPosts.Where(post => post.Role == Roles.Administrator && post.To is null && post.From <= from && post.Id != exceptPost && (exceptPost != 0 || post.Person != person)).Select(post => post.Person).Distinct();
+        foreach (var other in others)
+            if (await changes.AccountAsync(other) is { Enabled: true }) return true;
+        return false;
+    }
+}

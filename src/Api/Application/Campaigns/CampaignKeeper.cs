@@ -1,0 +1,60 @@
+using System.Collections.Concurrent;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Campaigns;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Campaigns;
+
+/// <summary>Counts what running campaigns have come to, and tells the case that waits for it when that may be enough: the case decides.</summary>
+public sealed class CampaignKeeper
+{
+    private const int AtOnce = 500;
+
+    private readonly CampaignStore campaigns;
+    private readonly CaseRunner runner;
+    private readonly ReferenceDataCache registers;
+    private readonly CaseClock clock;
+    // for what its case was asked last: once a day, and whenever that may be enough
+    private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int Open)> asked = [];
+
+    internal CampaignKeeper(CampaignStore campaigns, CaseRunner runner, ReferenceDataCache registers, CaseClock clock) => (this.campaigns, this.runner, this.registers, this.clock) = (campaigns, runner, registers, clock);
+
+    /// <summary>How many campaigns have ended by it.</summary>
+    public async Task<int> RunAsync(CancellationToken cancel = default)
+    {
+        await EndAskingAsync(cancel);
+        var ended = 0;
+        foreach (var campaign in await campaigns.RunningAsync(cancel))
+        {
+            var today = clock.Today;
+            var drawn = registers.Current.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign;
+            if (drawn is null) continue;
+            var open = drawn.Waits == Campaign.None ? -1 : await campaigns.OpenAsync(campaign, cancel);
+            if (drawn.Waits == Campaign.All && open > 0) open = -1;
+            if (asked.TryGetValue((campaign.Id, campaign.Step), out var last) && last == (today, open)) continue;
+            var counts = Sum.Of(await campaigns.TalliesAsync(campaign, today, cancel: cancel), drawn, registers.Current.Directory, ScopeFinder.TopOf(drawn, campaign.Organisation, registers.Current.Directory, today), today);
+            if (!drawn.Told.IsEmpty) counts = GivenAnswer.Add(counts, await campaigns.AnswersAsync(campaign, registers.Current.Directory, cancel));
+            if (await runner.HandleAsync(campaign.Id, new EndCampaign(campaign.Step, counts) { By = Actor.Clock }, cancel: cancel) is RunResult.Done { Wrote: true }) ended++;
+            asked[(campaign.Id, campaign.Step)] = (today, open);
+        }
+        return ended;
+    }
+
+    /// <summary>Who has not answered before the answers were worked on, or the question was withdrawn, is not asked any more.</summary>
+    private async Task EndAskingAsync(CancellationToken cancel)
+    {
+        foreach (var campaign in await campaigns.EndingAsync(cancel))
+        {
+            var (end, after) = (new EndAsking(campaign.State == CampaignRow.Withdrawn) { By = Actor.Clock }, -1L);
+            while (await campaigns.OpenedAfterAsync(campaign, after, AtOnce, cancel) is { Count: > 0 } cases)
+            {
+                await runner.HandleManyAsync([.. cases.Select(one => (one.Case, (Command)end))], cancel);
+                after = cases[^1].Row;
+            }
+            await campaigns.MoveAsync(campaign, campaign.State, CampaignRow.Ended, cancel);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+using System.Globalization;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Definitions;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Application.Campaigns;
+
+/// <summary>Puts letters of campaigns into the outbox: one a unit, receiver and day, whoever calls for it.</summary>
+internal sealed class CampaignPost(IStore store, Outbox outbox, ReferenceDataCache registers, CaseClock clock)
+{
+    private static readonly Statement ReadWritten = new("select 1 from outbox where key = $1 or key = $2 limit 1", Str, Str);
+
+    /// <summary>Whether he was written to today or on the last working day.</summary>
+    public async Task<bool> IsWrittenAsync(StoredCampaign campaign, CampaignLetter letter, DateOnly today, CancellationToken cancel)
+    {
+        var written = false;
+        var before = registers.Current.CalendarOf(letter.Unit, today).LastWorkingDayOnOrBefore(today.AddDays(-1));
+        await store.ReadAsync(cancel, new Query(ReadWritten.With(KeyOf(campaign, letter, today), KeyOf(campaign, letter, before)), _ => written = true));
+        return written;
+    }
+
+    /// <param name="ahead">nothing in it is late yet</param>
+    /// <param name="about">what it is written about beside the day's reminder, which it does not take the place of</param>
+    /// <returns>false when it was there already</returns>
+    public Task<bool> QueueAsync(StoredCampaign campaign, CampaignLetter letter, DateOnly today, string? note, bool ahead, CancellationToken cancel, string about = "")
+    {
+        // of what only a circle may know a mail says how much there is and nothing else
+        var (kind, model) = campaign.Class.IsNeedToKnow() ? (MailKinds.Restricted, (MailModel)new RestrictedMail(today, letter.Lines.Sum(line => line.Count)))
+            : (MailKinds.Campaign, new CampaignMail(campaign.Id, campaign.Name, letter.Unit, registers.Current.Directory.NameOf(letter.Unit),
+                [.. letter.Lines.Select(line => new CampaignMailLine(line.Words(ahead), line.Count, line.Due))], string.IsNullOrWhiteSpace(note) ? null : note.Trim(), ahead));
+        return outbox.QueueAsync(KeyOf(campaign, letter, today) + about, kind, null, campaign.Class, letter.To.Person, letter.To.Name, MailJson.Write(model), clock.Now, cancel);
+    }
+
+    private static string KeyOf(StoredCampaign campaign, CampaignLetter letter, DateOnly day) => string.Create(CultureInfo.InvariantCulture, $"campaign/{campaign.Id}/{campaign.Step}/{letter.Unit}/{day:yyyyMMdd}/{letter.To.Person}");
+}

@@ -1,0 +1,47 @@
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+
+namespace Procedures.Api.Application.Campaigns;
+
+/// <summary>What the condition of a scope sees of an organisation: the register, before there is a case.</summary>
+internal sealed class OrganisationValues(Organisation organisation, OrganisationSnapshot facts, ReferenceData register, DateOnly today) : IValues
+{
+    public Value At(string path)
+    {
+        if (path == "today") return Value.Of(today);
+        if (!path.StartsWith("organisation.", StringComparison.Ordinal)) return Value.Empty;
+        var name = path["organisation.".Length..];
+        return name switch
+        {
+            "id" => Value.Of(organisation.Id.Value),
+            "name" => Value.Of(organisation.Name),
+            "type" => Value.Of(register.Directory.TypeAt(organisation.Id, today)),
+            "kind" => Value.Of(organisation.Kind),
+            "area" => Value.Of(organisation.Area),
+            "founded" => Value.Of(organisation.Founded),
+            "termName" when facts.Noted(organisation.Id, name) is { IsEmpty: true } => Value.Of(organisation.Term?.Name),
+            "officials" or "members" => Value.Of(facts.CountOf(organisation.Id, officials: name == "officials")),
+            "hasCommittee" => Value.Of(!register.Directory.Body(organisation.Id, Bodies.FullCommittee, today).IsEmpty),
+            _ => facts.Noted(organisation.Id, name),
+        };
+    }
+
+    public Value Rule(string id) => register.Rules.At(id, today, register.Province) switch
+    {
+        { Content: CountRule count } => Value.Of(count.Count),
+        { Content: DurationRule duration } => Value.Of(duration.Duration.Amount),
+        { Content: FlagRule flag } => Value.Of(flag.On),
+        { Content: ListRule list } => Value.Of([.. list.Items.Select(Value.Of)]),
+        var other => Value.Of(other.Vi),
+    };
+
+    public DateOnly AddWorkingDays(DateOnly from, int days) => register.CalendarOf(organisation.Id, today).AddWorkingDays(from, days);
+
+    public DateOnly LastWorkingDayOnOrBefore(DateOnly day) => register.CalendarOf(organisation.Id, today).LastWorkingDayOnOrBefore(day);
+
+    // there are no rows before there is a form
+    public IValues InRow(ObjectValue row) => this;
+}

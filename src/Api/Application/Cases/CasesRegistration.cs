@@ -1,0 +1,12 @@
+using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Exports;
+
+namespace Procedures.Api.Application.Cases;
+
+internal static class CasesRegistration
+{
+    /// <summary>Queries and acts that pages and the API share.</summary>
+    public static IServiceCollection AddCases(this IServiceCollection services) =>
+        services.AddSingleton<Views>().AddSingleton<CaseQueries>().AddSingleton<ContentQueries>().AddSingleton<CaseCommands>().AddSingleton<CircleQueries>().AddSingleton<JointRepairs>()
+            .AddSingleton<ITakenList, CaseList>().AddSingleton<ITakenList, DeadlineList>();
+}

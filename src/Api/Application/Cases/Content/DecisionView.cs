@@ -1,0 +1,19 @@
+namespace Procedures.Api.Application.Cases.Content;
+
+/// <summary>What somebody reads before he decides.</summary>
+/// <param name="Facts">at most three, the newest first</param>
+/// <param name="Said">what others said in their own words, and who did not agree</param>
+/// <param name="Subject">whom it is about, with the form that opened the case</param>
+/// <param name="Told">what was typed at the steps whose results matter, the newest first</param>
+/// <param name="Way">the last steps in one line</param>
+public sealed record DecisionView(IReadOnlyList<KeyFactView> Facts, IReadOnlyList<SaidView> Said, IReadOnlyList<PaperView> Papers, IReadOnlyList<ContentFileView> Files, int DossierChecked, int DossierRequired, ContentSubjectView Subject, IReadOnlyList<ContentStepView> Told, string Way);
+
+/// <summary>What was filled in before somebody goes on with a case.</summary>
+/// <param name="Told">the newest first</param>
+public sealed record EarlierView(ContentSubjectView Subject, IReadOnlyList<ContentStepView> Told);
+
+/// <param name="Note">when, or at which step</param>
+public sealed record KeyFactView(string Label, string Words, string Note);
+
+/// <param name="Verdict">null: a remark</param>
+public sealed record SaidView(string? Words, string By, string? Verdict, bool Agrees);

@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Application.Papers;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.Cases.Content;
+
+/// <summary>One time that a step was done, or that something came in between: what was typed, and by whom.</summary>
+/// <param name="Drawn">the version on which the case ran then: what a field was called is said by it</param>
+/// <param name="From">the human step from which the case had come</param>
+internal sealed record Round(CaseEntry Entry, int? WorkItem, string Step, JsonElement Data, Definition Drawn)
+{
+    public string? Outcome { get; init; }
+    public string? Comment { get; init; }
+    public string? ReturnTo { get; init; }
+    public string? From { get; init; }
+    public bool OnBehalf { get; init; }
+    public VoteRecord? Vote { get; init; }
+    /// <summary>The result with its arithmetic.</summary>
+    public Text? Explanation { get; init; }
+
+    public HumanStep? Node => Drawn.Nodes.GetValueOrDefault(Step) as HumanStep;
+    public ImmutableArray<Field> Fields => PaperWriter.FieldsOf(Drawn, Step);
+    public Outcome? Ended => Outcome is { } id ? Node?.Outcome(id) : null;
+    /// <summary>The outcome that a drawing names first is the straight way.</summary>
+    public bool Straight => Node?.Outcomes is not [var first, ..] || first.Id == Outcome;
+
+    public JsonElement? At(string field) => Data.ValueKind == JsonValueKind.Object && Data.TryGetProperty(field, out var value) && value.ValueKind is not (JsonValueKind.Null or JsonValueKind.Undefined) ? value : null;
+}
+
+/// <summary>A step with its rounds, first to last. A form that comes again begins with what stood in it, so its rounds are one record and its corrections; every meeting and every paper is one of its own.</summary>
+internal sealed record RecordedStep(string Id, ImmutableArray<Round> Rounds)
+{
+    public Round Last => Rounds[^1];
+    /// <summary>Whether anybody typed anything.</summary>
+    public bool Says => Rounds.Any(round => round.Comment is { Length: > 0 } || round.Explanation is not null || round.Fields.Any(asked => round.At(asked.Id) is not null));
+}
+
+/// <summary>Words that belong to no form: a remark in the case, a second teller's objection.</summary>
+internal sealed record Remark(CaseEntry Entry, string Words);
+
+/// <summary>What was typed into a case, read from its history in one go. Storage has already left out what these eyes may not know.</summary>
+/// <param name="Steps">in the order in which they were done last</param>
+internal sealed record Recorded(ImmutableArray<RecordedStep> Steps, ImmutableArray<Remark> Remarks)
+{
+    public static Recorded Of(IEnumerable<CaseEntry> entries, Definition latest, Func<string, Definition?> versions)
+    {
+        var drawn = latest;
+        var rounds = new List<Round>();
+        var remarks = ImmutableArray.CreateBuilder<Remark>();
+        foreach (var entry in entries)
+            foreach (var @event in entry.Events)
+            {
+                if (HistorySentences.VersionIn(@event) is { } version) drawn = versions(version) ?? drawn;
+                switch (@event)
+                {
+                    case WorkItemCompleted done:
+                        rounds.Add(new Round(entry, done.WorkItem, done.Step, done.Data, drawn)
+                        {
+                            Outcome = done.Outcome, Comment = done.Comment, ReturnTo = done.ReturnTo, From = done.From, OnBehalf = done.How == Holder.OnBehalf, Vote = done.Vote, Explanation = done.Explanation,
+                        });
+                        break;
+                    case InterruptRaised raised: rounds.Add(new Round(entry, null, raised.Interrupt, raised.Data, drawn)); break;
+                    // what was taken back has not been said
+                    case TakenBack taken: rounds.RemoveAll(round => round.Entry.Number > taken.Before.Version); break;
+                    case CommentAdded comment: remarks.Add(new Remark(entry, comment.Text)); break;
+                    case SheetDisputed disputed: remarks.Add(new Remark(entry, disputed.Reason)); break;
+                }
+            }
+        return new Recorded(Together(rounds), remarks.ToImmutable());
+    }
+
+    private static ImmutableArray<RecordedStep> Together(List<Round> rounds)
+    {
+        var steps = new List<RecordedStep>();
+        foreach (var round in rounds)
+        {
+            var before = steps.FindLastIndex(step => step.Last.Step == round.Step);
+            if (before >= 0 && round.Node is { StandsAlone: false })
+            {
+                steps.Add(steps[before] with { Rounds = steps[before].Rounds.Add(round) });
+                steps.RemoveAt(before);
+            }
+            else
+            {
+                var times = steps.Count(step => step.Last.Step == round.Step) + 1;
+                steps.Add(new RecordedStep(times == 1 ? round.Step : $"{round.Step}-{times}", [round]));
+            }
+        }
+        return [.. steps];
+    }
+}

@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>The changes of the register that a step may bring: their names, and what each asks for. Kinds and values are those of <see cref="RegisterEffect"/> itself.</summary>
+internal static class EffectWords
+{
+    private static readonly Dictionary<string, Text> Kinds = new()
+    {
+        ["person-became-applicant"] = new("Vào danh sách người xin vào Đảng", "Becomes an applicant"),
+        ["returned-to-sympathiser"] = new("Về danh sách cảm tình Đảng", "Goes back to the sympathisers"),
+        ["admission-decided"] = new("Ghi quyết định kết nạp", "The decision to admit is recorded"),
+        ["admission-decision-lapsed"] = new("Quyết định kết nạp hết hiệu lực", "The decision to admit lapses"),
+        ["became-probationary"] = new("Vào danh sách đảng viên dự bị", "Becomes a probationary member"),
+        ["member-record-made"] = new("Lập lý lịch, phiếu đảng viên", "The member's record is made"),
+        ["became-official"] = new("Công nhận đảng viên chính thức", "Becomes an official member"),
+        ["struck-off-probationary"] = new("Xóa tên đảng viên dự bị", "A probationary member is struck off"),
+        ["helper-assigned"] = new("Phân công người giúp đỡ", "A helper is assigned"),
+        ["moved-to-cell"] = new("Chuyển sinh hoạt đến chi bộ", "Moves to another cell"),
+        ["membership-ended"] = new("Ra khỏi danh sách đảng viên", "Membership ends"),
+        ["marked"] = new("Ghi tình trạng kèm theo", "A mark beside the state"),
+        ["unmarked"] = new("Bỏ tình trạng kèm theo", "A mark ends"),
+        ["moved-out"] = new("Chuyển đi ngoài tỉnh", "Moves out of the province"),
+        ["moved-in"] = new("Từ ngoài tỉnh trở về", "Comes back to the province"),
+        ["membership-restored"] = new("Khôi phục đảng tịch", "Membership is restored"),
+        ["post-given"] = new("Giao chức danh, bổ sung cấp ủy", "A post or a seat is given"),
+        ["post-ended"] = new("Thôi chức danh, thôi cấp ủy", "A post or a seat ends"),
+        ["seats-set"] = new("Cấp ủy mới (cả danh sách)", "A whole committee"),
+        ["organisation-founded"] = new("Thành lập tổ chức", "An organisation is founded"),
+        ["organisation-changed"] = new("Thay đổi tổ chức", "An organisation changes"),
+        ["organisation-dissolved"] = new("Kết thúc hoạt động tổ chức", "An organisation ends"),
+        ["recorded"] = new("Ghi thêm một dòng (đại hội, xếp loại, vắng họp …)", "Something is noted (congress, rating, absence …)"),
+        ["record-changed"] = new("Sửa hoặc hủy dòng đã ghi", "What was noted changes"),
+    };
+
+    private static readonly Dictionary<string, Text> Values = new()
+    {
+        ["from"] = new("Kể từ ngày", "From"),
+        ["cell"] = new("Chi bộ", "Cell"),
+        ["name"] = new("Họ và tên", "Name"),
+        ["birthDate"] = new("Ngày sinh", "Date of birth"),
+        ["sex"] = new("Giới tính", "Sex"),
+        ["ethnicity"] = new("Dân tộc", "Ethnicity"),
+        ["nextList"] = new("Danh sách tiếp theo", "Next list"),
+        ["decisionNo"] = new("Số quyết định", "Number of the decision"),
+        ["decisionDate"] = new("Ngày quyết định", "Date of the decision"),
+        ["joinDate"] = new("Ngày kết nạp", "Date of admission"),
+        ["probationEnd"] = new("Ngày hết dự bị", "End of probation"),
+        ["memberNumber"] = new("Số thẻ đảng viên", "Member number"),
+        ["recordDate"] = new("Ngày lập", "Date of the record"),
+        ["officialDate"] = new("Ngày chính thức", "Date of official membership"),
+        ["votingFrom"] = new("Có quyền biểu quyết từ ngày", "Votes from"),
+        ["helper"] = new("Người giúp đỡ", "Helper"),
+        ["state"] = new("Tình trạng mới", "New state"),
+        ["mark"] = new("Tình trạng kèm theo", "Mark"),
+        ["until"] = new("Đến hết ngày", "Until"),
+        ["place"] = new("Nơi đến", "Place"),
+        ["role"] = new("Chức danh", "Post"),
+        ["body"] = new("Tập thể", "Body"),
+        ["reason"] = new("Lý do", "Reason"),
+        ["rows"] = new("Danh sách người trúng cử", "Who was elected"),
+        ["code"] = new("Mã", "Code"),
+        ["type"] = new("Loại tổ chức", "Type"),
+        ["parent"] = new("Trực thuộc", "Below"),
+        ["area"] = new("Khu vực", "Area"),
+        ["flags"] = new("Đặc điểm", "Marks"),
+        ["successor"] = new("Tổ chức nhận", "Successor"),
+        ["record"] = new("Loại ghi nhận", "Kind of record"),
+        ["values"] = new("Nội dung", "Values"),
+        ["replaces"] = new("Thay dòng mới nhất", "Takes the place of the latest"),
+        ["which"] = new("Số của dòng", "Number of the row"),
+        ["organisation"] = new("Tổ chức", "Organisation"),
+        ["everywhere"] = new("Ở mọi tổ chức", "Wherever it is"),
+        ["outside"] = new("Trừ nơi có chi bộ này", "But where this cell belongs"),
+        ["beyond"] = new("Ngoài số đại hội quyết định", "More than the congress decided"),
+    };
+
+    public static readonly ImmutableArray<EffectView> All =
+    [
+        .. typeof(RegisterEffect).GetCustomAttributes<JsonDerivedTypeAttribute>().Select(derived => new EffectView(
+            (string)derived.TypeDiscriminator!, Kinds.GetValueOrDefault((string)derived.TypeDiscriminator!) ?? new Text((string)derived.TypeDiscriminator!),
+            [.. derived.DerivedType.GetConstructors()[0].GetParameters().Select(ValueOf), .. Beside(derived.DerivedType)])),
+    ];
+
+    /// <summary>Where, when that is not the case's organisation.</summary>
+    private static IEnumerable<EffectValueView> Beside(Type kind) => typeof(MemberEffect).IsAssignableFrom(kind) ? [] : [new EffectValueView("organisation", "organisation", Values["organisation"], false)];
+
+    private static EffectValueView ValueOf(ParameterInfo parameter)
+    {
+        var name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name!);
+        var type = Nullable.GetUnderlyingType(parameter.ParameterType) ?? parameter.ParameterType;
+        return new EffectValueView(name, type == typeof(DateOnly) ? "date" : type == typeof(OrganisationId) ? "organisation" : type == typeof(PersonId) ? "member" : type == typeof(System.Text.Json.JsonElement) ? "record" : "text",
+            Values.GetValueOrDefault(name) ?? new Text(name), !parameter.HasDefaultValue);
+    }
+}
+
+internal sealed record EffectView(string Kind, Text Label, ImmutableArray<EffectValueView> Values);
+
+internal sealed record EffectValueView(string Name, string Type, Text Label, bool Required);

@@ -1,0 +1,22 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Api.Application.Designing;
+
+/// <summary>A drawing from which a new procedure may begin.</summary>
+internal sealed record PatternView(string Id, JsonElement Definition);
+
+/// <summary>The patterns that come with the program: <c>workflows/patterns</c>, each a procedure that works as it is drawn.</summary>
+internal sealed class Patterns(ShippedFiles files)
+{
+    private readonly Lazy<ImmutableArray<PatternView>> all = new(() =>
+    [
+        // an older folder may have none
+        .. Directory.Exists(Path.Combine(files.Folder, "patterns")) ? Directory.EnumerateFiles(Path.Combine(files.Folder, "patterns"), "*.json").Order(StringComparer.Ordinal).Select(Read) : [],
+    ]);
+
+    public ImmutableArray<PatternView> All => all.Value;
+
+    private static PatternView Read(string file) => new(Path.GetFileNameWithoutExtension(file), JsonElement.Parse(File.ReadAllText(file)));
+}

@@ -1,0 +1,21 @@
+using System.Globalization;
+
+namespace Procedures.Api.Application.Exports;
+
+/// <summary>What a list is narrowed to, by the names that stand in the address of its page; the words searched for are "q".</summary>
+public sealed class ListFilter(IEnumerable<KeyValuePair<string, string?>> given)
+{
+    public const string Words = "q";
+
+    private readonly Dictionary<string, string> given = given.Where(one => !string.IsNullOrWhiteSpace(one.Value)).GroupBy(one => one.Key, StringComparer.OrdinalIgnoreCase).ToDictionary(one => one.Key, one => one.First().Value!.Trim(), StringComparer.OrdinalIgnoreCase);
+
+    public string? this[string name] => given.GetValueOrDefault(name);
+
+    /// <summary>Null also for what is no number.</summary>
+    public int? Number(string name) => int.TryParse(this[name], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    public bool Flag(string name) => string.Equals(this[name], "true", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>"tìm “mai”"; nothing where nothing was searched for.</summary>
+    public IEnumerable<Text> Searched => this[Words] is { } words ? [new($"tìm “{words}”", $"search “{words}”")] : [];
+}

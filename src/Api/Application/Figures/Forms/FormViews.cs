@@ -1,0 +1,39 @@
+using Procedures.Api.Application.Cases;
+
+namespace Procedures.Api.Application.Figures.Forms;
+
+/// <summary>A line of a form.</summary>
+/// <param name="Figure">null: it stands over the lines below it</param>
+/// <param name="Now">null: nobody knows it</param>
+/// <param name="Percent">the period in per cent of the same one a year earlier; "–" where there was nothing</param>
+/// <param name="Later">how much was entered since it was locked</param>
+/// <param name="Source">where a number comes from that a person wrote down</param>
+public sealed record FormLineView(string? Figure, string Mark, string Name, int Level, decimal? Now, decimal? Before, string? Percent, long? Later, string? Source)
+{
+    /// <summary>Whether somebody may write the number down, because the register cannot know it.</summary>
+    public bool MayType { get; init; }
+    public bool MayTypeBefore { get; init; }
+    /// <summary>An average: it has a decimal.</summary>
+    public bool IsMean { get; init; }
+}
+
+/// <param name="Code">"Biểu số 1-BTCTW"</param>
+public sealed record ReportFormView(int Number, string Code, string Name, IReadOnlyList<FormLineView> Lines);
+
+/// <summary>One of those below that reports.</summary>
+public sealed record ReportingUnitView(OrganisationReference Unit, bool IsLocked, DateTimeOffset? LockedAt);
+
+/// <summary>The forms of an organisation for a period.</summary>
+/// <param name="Period">as addresses name it: 2026-H1</param>
+/// <param name="LockBy">the last day on which it is to be locked</param>
+/// <param name="LockedAt">null: its numbers still follow the register</param>
+/// <param name="Below">who reports to it, who has not locked first</param>
+/// <param name="Balance">the members of the period added up, in words</param>
+/// <param name="MayKeep">whether the viewer locks it and writes numbers down</param>
+public sealed record FormsView(
+    OrganisationReference Unit, string Period, string Name, DateOnly First, DateOnly Last, DateTimeOffset At, DateOnly LockBy, DateTimeOffset? LockedAt, string? LockedBy, IReadOnlyList<ReportingUnitView> Below, string Balance, bool AddsUp, bool MayKeep,
+    IReadOnlyList<ReportFormView> Forms)
+{
+    public bool IsOver => DateOnly.FromDateTime(At.DateTime) > Last;
+    public int LockedBelow => Below.Count(one => one.IsLocked);
+}

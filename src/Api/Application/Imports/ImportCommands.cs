@@ -1,0 +1,213 @@
+using System.Collections.Immutable;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Imports;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Organisations;
+using Procedures.Organisations.Matching;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Imports;
+
+/// <summary>
+/// What people do with a list: bring it, answer, choose, confirm, leave, undo. Confirming is one transaction with its entry in the protocol, all or nothing;
+/// asking for it twice gives the first answer.
+/// </summary>
+public sealed class ImportCommands
+{
+    private static readonly Refusal Empty = new("no-table", "Tệp này không có bảng dữ liệu.", "There is no table in this file.");
+    private static readonly Refusal TooLarge = new("too-large", "Tệp quá lớn (trên 50 MB).", "The file is too large (over 50 MB).");
+    private static readonly Refusal StillReading = new("still-reading", "Tệp đang được đọc. Đề nghị chờ xong rồi xem trước.", "The file is still being read. Look at the preview when it is done.");
+    private static readonly Refusal Gone = new("import-over", "Đợt nhập này đã kết thúc.", "This import is over.");
+    private static readonly Refusal NothingToWrite = new("nothing-to-write", "Không có dòng nào để ghi vào sổ.", "There is nothing to write.");
+    private static readonly Refusal OutOfDate = new("stale-version", "Bản xem trước đã thay đổi. Đề nghị xem lại trước khi ghi.", "The preview has changed. Look at it again before confirming.");
+
+    private readonly IStore store;
+    private readonly ImportStore imports;
+    private readonly ImportReader reader;
+    private readonly ImportService service;
+    private readonly FileStore files;
+    private readonly ReferenceDataCache registers;
+    private readonly PersonNumbers numbers;
+    private readonly OrganisationImports organisations;
+    private readonly UnitPathStore paths;
+    private readonly Rerouting rerouting;
+    private readonly CaseClock clock;
+
+    internal ImportCommands(IStore store, ImportStore imports, ImportReader reader, ImportService service, FileStore files, ReferenceDataCache registers, PersonNumbers numbers, OrganisationImports organisations, UnitPathStore paths, Rerouting rerouting, CaseClock clock) =>
+        (this.store, this.imports, this.reader, this.service, this.files, this.registers, this.numbers, this.organisations, this.paths, this.rerouting, this.clock) = (store, imports, reader, service, files, registers, numbers, organisations, paths, rerouting, clock);
+
+    public bool May(Viewer viewer, ListKind kind) => ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not null;
+
+    /// <summary>Takes a file and begins to read it.</summary>
+    public async Task<(int Number, Refusal? Refusal)> UploadAsync(Viewer viewer, ListKind kind, Stream content, string name, CancellationToken cancel = default)
+    {
+        if (ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not { } reach) return (0, Refusal.NotAllowed);
+        switch (await files.SaveAsync(content, name, viewer.Person, ListFiles.MaxBytes, anyType: true, cancel))
+        {
+            case FileSaving.TooLarge: return (0, TooLarge);
+            case FileSaving.TooMuch: return (0, UploadAllowances.Spent);
+            case FileSaving.Saved { File: { Size: > 0 } file }:
+                var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today);
+                service.Wake();
+                return (number, null);
+            case FileSaving.Saved { File: var empty }: await store.WriteAsync(FileStore.Dropping(empty.Id), cancel); return (0, Empty);
+            default: return (0, Empty);
+        }
+    }
+
+    /// <summary>An import that the viewer may see; null for all others.</summary>
+    public async Task<Import?> FindAsync(Viewer viewer, int number, CancellationToken cancel = default) =>
+        await imports.FindAsync(number, cancel) is { } found && ImportRights.Covers(viewer, found, registers.Current.Directory) ? found : null;
+
+    /// <summary>
+    /// Answers questions of the file, which is then read again, and choices for single lines ("Đảng viên!20": keep, follow, new, person/12, cell/3), which hold at once.
+    /// </summary>
+    /// <param name="version">of the preview that was looked at; null: as it is now</param>
+    public async Task<Refusal?> AnswerAsync(Viewer viewer, int number, IReadOnlyDictionary<string, string> answers, int? version = null)
+    {
+        if (await FindAsync(viewer, number) is not { } import) return Problems.NotFound;
+        if (import.State == ImportStates.Reading) return StillReading;
+        if (import.State is not (ImportStates.Read or ImportStates.Refused)) return Gone;
+        var given = answers.Where(one => one.Value.Length is > 0 and < 100 && one.Key.Length < 300 && import.Answers.GetValueOrDefault(one.Key) != one.Value).ToArray();
+        if (given.Length == 0) return null;
+        if (version is { } seen && seen != import.Version) return OutOfDate;
+        var ofFile = given.Any(one => one.Key == "header-row" || (import.Head?.Questions ?? []).Any(question => question.Id == one.Key));
+        if (!await imports.AnswerAsync(import, import.Answers.SetItems(given), again: ofFile)) return OutOfDate;
+        if (ofFile) service.Wake();
+        else if (import.Kind == ListKind.Members) await ChooseAsync(import, given);
+        return null;
+    }
+
+    /// <summary>Writes all of it that needs no choice into the register.</summary>
+    /// <param name="version">of the preview that was looked at; null: as it is now</param>
+    public async Task<(Import? Import, Refusal? Refusal)> ConfirmAsync(Viewer viewer, int number, int? version = null)
+    {
+        if (await FindAsync(viewer, number) is not { } import) return (null, Problems.NotFound);
+        if (import.State == ImportStates.Reading) return (null, StillReading);
+        await numbers.LoadAsync();
+        var (refusal, routes) = await store.RunAsync<(Refusal?, bool)>(async session =>
+        {
+            var (act, now, directory) = await BeginAsync(session, number);
+            if (now.State is ImportStates.Confirmed or ImportStates.Undone) return (null, false);
+            if (now.State != ImportStates.Read) return (Gone, false);
+            if (version is { } seen && seen != now.Version) return (OutOfDate, false);
+            if (now.Counts.ToWrite == 0) return (NothingToWrite, false);
+            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory) : await organisations.ConfirmAsync(session, now, directory);
+            var rows = new Dictionary<string, int>();
+            await session.ReadAsync(new Query(ImportStore.CountLines.With(number), row => rows[row.Text(0)] = (int)row.Long(1)));
+            await session.CommitAsync(
+            [
+                ImportStatements.Confirm.With(number, act, ImportJson.Write(ImportCounts.From(rows)), ImportJson.Write(written.Outcome)),
+                Entry(viewer, act, "register-imported", now, ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)), .. Routes(directory, written.After),
+            ]);
+            return (null, written.After is not null);
+        }, alone: true);
+        if (refusal is not null) return (null, refusal);
+        if (import.File is { } file) await store.WriteAsync(FileStore.Dropping(file));
+        await FollowAsync(import, routes);
+        return (await imports.FindAsync(number), null);
+    }
+
+    /// <summary>Says again what was said before. Whoever has a case, a post, an account or a correction since stays, and is named.</summary>
+    public async Task<(Import? Import, Refusal? Refusal)> UndoAsync(Viewer viewer, int number)
+    {
+        if (await FindAsync(viewer, number) is not { } import) return (null, Problems.NotFound);
+        await store.MeasureGrownAsync(default);
+        var (refusal, routes) = await store.RunAsync<(Refusal?, bool)>(async session =>
+        {
+            var (act, now, directory) = await BeginAsync(session, number);
+            if (now.State == ImportStates.Undone) return (null, false);
+            if (now.State != ImportStates.Confirmed) return (Gone, false);
+            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory) : await OrganisationImports.UndoAsync(session, now, directory);
+            await session.CommitAsync(
+            [
+                ImportStatements.Undo.With(number, act, ImportJson.Write(written.Outcome)),
+                Entry(viewer, act, "import-undone", now, ImportWords.TakenBack(now.Kind, written.Outcome)), .. Routes(directory, written.After),
+            ]);
+            return (null, written.After is not null);
+        }, alone: true);
+        if (refusal is not null) return (null, refusal);
+        await FollowAsync(import, routes);
+        return (await imports.FindAsync(number), null);
+    }
+
+    /// <summary>The lines that could not be taken, as they came, each with its reason; false when the file has gone.</summary>
+    public async Task<bool> WriteErrorsAsync(Viewer viewer, int number, Stream to, Language language, CancellationToken cancel = default)
+    {
+        if (await FindAsync(viewer, number, cancel) is not { State: ImportStates.Read } import) return false;
+        var reasons = new Dictionary<LinePlace, string>();
+        for (int? after = 0; after is { } last;)
+        {
+            (var lines, after) = await ImportLineStore.OfAsync(store, number, RowState.Error, last, 500, cancel);
+            foreach (var line in lines) reasons[line.At] = line.Told.Reason?.In(language) ?? "";
+        }
+        return await reader.WithFileAsync(import, file =>
+        {
+            FaultyRows.Write(to, file, reasons);
+            return Task.CompletedTask;
+        }, cancel);
+    }
+
+    /// <summary>Nothing is written, and nothing of the file is kept.</summary>
+    public async Task<Refusal?> LeaveAsync(Viewer viewer, int number)
+    {
+        if (await FindAsync(viewer, number) is not { } import) return Problems.NotFound;
+        return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : Gone;
+    }
+
+    private async Task<(int Act, Import Import, OrganisationDirectory Directory)> BeginAsync(ITransaction session, int number)
+    {
+        var act = await AuditLog.NextAsync(session);
+        var (version, import) = (0L, (Import?)null);
+        await session.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), ImportStore.Reading(number, found => import = found));
+        return (act, import!, (await registers.AtAsync(version, session.ReadAsync)).Directory);
+    }
+
+    private Call Entry(Viewer viewer, int act, string name, Import import, Text detail) =>
+        AuditLog.Adding(act, clock.Now, viewer.Person, viewer.Name, name, new(First: import.AsOf, Other: $"{import.Number}: {import.FileName}", Detail: detail.Vi));
+
+    /// <summary>What open work has to follow, written with the change itself.</summary>
+    private IEnumerable<Call> Routes(OrganisationDirectory before, OrganisationDirectory? after) =>
+        after is null ? [] : [DefinitionStore.MoveVersion.With(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
+
+    private async Task FollowAsync(Import import, bool routes)
+    {
+        await store.MeasureAsync(default);
+        if (!routes) return;
+        await registers.RefreshAsync();
+        if (import.Kind == ListKind.Organisations) await paths.RewriteAsync(clock.Today);
+        await rerouting.SoonAsync();
+    }
+
+    /// <summary>Lines for which somebody has chosen are matched again, each by itself.</summary>
+    private async Task ChooseAsync(Import import, KeyValuePair<string, string>[] given)
+    {
+        await numbers.LoadAsync();
+        var rows = new MemberRows(registers.Current, numbers, import.Reach, import.AsOf, clock.Today);
+        var calls = new List<Call>();
+        foreach (var (place, chosen) in given.Where(one => one.Key.Contains('!', StringComparison.Ordinal)))
+            if (await ImportLineStore.FindAsync(store, import.Number, place) is { Line: not null, Told.Choices.IsDefaultOrEmpty: false } row)
+            {
+                var line = ImportLineStore.Taken(row);
+                var found = await reader.People().FindAsync(line.Means, import.AsOf, queries => store.ReadAsync(default, queries));
+                var staged = rows.Match(line, found, chosen);
+                if (staged is { State: RowState.New, Person: null }) staged = MemberRows.Numbered(staged, new PersonId(await MemberPreview.ReserveAsync(store, 1, default)));
+                // what was asked stays beside it, so that one can choose again
+                var told = staged.Told is { } words ? ImportJson.Read<LineRemarks>(words) : LineRemarks.Nothing;
+                calls.Add((staged with { Line = ImportJson.Write(row.Line), Told = ImportJson.Write(told with { Reason = row.Told.Reason, Choices = row.Told.Choices }) }).Replacing(import.Number));
+            }
+        if (calls.Count > 0) await store.WriteAsync(calls);
+        await imports.CountAsync(import.Number);
+    }
+}

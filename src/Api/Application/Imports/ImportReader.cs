@@ -1,0 +1,133 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Imports;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Imports;
+
+/// <summary>Reads what was uploaded and writes the preview beside the register. Begun anew by any host after one has died: nothing was written yet.</summary>
+internal sealed class ImportReader(
+    IStore store, ImportStore imports, FileStore files, ReferenceDataCache registers, DefinitionStore definitions, PersonNumbers numbers, OrganisationImports organisations, CaseClock clock, ILogger<ImportReader> log)
+{
+    private static readonly Refusal Unreadable = new("unreadable", "Không đọc được tệp này. Mở bằng Excel, lưu lại thành .xlsx rồi tải lại.", "This file could not be read. Open it in Excel, save it as .xlsx and upload it again.");
+
+    private static readonly ImportHead Failed = new(new(Unreadable.Code, Unreadable.Sentence), [], [], [], [], [], 0, []);
+
+    /// <summary>Reads everything that waits.</summary>
+    public async Task RunAsync(CancellationToken cancel)
+    {
+        while (await imports.TakeAsync(cancel) is { } import) await ReadAsync(import, cancel);
+    }
+
+    /// <summary>Does something with the file as it was uploaded; false when it has gone.</summary>
+    public async Task<bool> WithFileAsync(Import import, Func<IListFile, Task> use, CancellationToken cancel)
+    {
+        if (import.File is not { } id || await files.FindAsync(new ReadScope(import.By, [], false), id, cancel) is not { } file) return false;
+        // nobody else on the machine may look into it
+        var folder = Directory.CreateTempSubdirectory("procedures-import-");
+        try
+        {
+            var path = Path.Combine(folder.FullName, "list");
+            await using (var copy = File.Create(path)) await files.CopyToAsync(file, copy, cancel);
+            var header = import.Answers.TryGetValue("header-row", out var typed) && int.TryParse(typed, out var row) ? row : (int?)null;
+            await use(ListFiles.Open(path, import.FileName, import.Kind, new ReadContext((await registers.RefreshAsync(cancel)).Directory, clock.Today, import.Reach, import.Answers, header)));
+            return true;
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private async Task ReadAsync(Import import, CancellationToken cancel)
+    {
+        try
+        {
+            await imports.DropLinesAsync(import.Number, cancel);
+            if (!await WithFileAsync(import, file => PreviewAsync(import, file, cancel), cancel)) await RefuseAsync(import, Failed, cancel);
+        }
+#pragma warning disable CA1031 // whatever a file holds, it must not stop those behind it
+        catch (Exception e) when (e is not OperationCanceledException && !store.IsPassing(e))
+#pragma warning restore CA1031
+        {
+            // the message may hold what a cell says
+            log.LogError("Import {Number} could not be read: {Kind} at {Place}", import.Number, e.GetType().Name, e.StackTrace?.Split('\n').FirstOrDefault()?.Trim());
+            await RefuseAsync(import, Failed, cancel);
+        }
+    }
+
+    private async Task PreviewAsync(Import import, IListFile file, CancellationToken cancel)
+    {
+        var (register, today) = (registers.Current, clock.Today);
+        if (file.Head.Refusal is not null)
+        {
+            await RefuseAsync(import, ImportHead.Of(file.Head), cancel);
+            return;
+        }
+        var asOf = file.Head.AsOf is { } day && day < today ? day : today;
+        var scope = file.Head.Scope ?? import.Reach;
+        if (import.Kind == ListKind.Organisations)
+        {
+            var (counts, head) = await organisations.PreviewAsync(import, file, register, asOf, cancel);
+            await imports.FinishAsync(import, ImportStates.Read, scope, asOf, counts, head, 0, cancel);
+            return;
+        }
+        var preview = new MemberPreview(store, People(), numbers, new MemberRows(register, numbers, import.Reach, asOf, today), import);
+        if (await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel) is var (found, told, seen))
+            await imports.FinishAsync(import, ImportStates.Read, scope, asOf, found, told, seen, cancel);
+    }
+
+    public RegisterPeople People() => new(store, procedure => definitions.Latest(procedure)?.Name.Vi ?? procedure);
+
+    /// <summary>Of a file that is refused nothing is kept but the reason. One without a header row stays for a day, so that the row can be chosen.</summary>
+    private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
+    {
+        await imports.DropLinesAsync(import.Number, cancel);
+        var asked = !head.FirstRows.IsDefaultOrEmpty;
+        if (!await imports.FinishAsync(import, ImportStates.Refused, import.Reach, import.AsOf, new ImportCounts(), head, 0, cancel) || asked || import.File is not { } file) return;
+        await store.WriteAsync([ImportStore.DropFile.With(import.Number), .. FileStore.Dropping(file)], cancel);
+    }
+}
+
+/// <summary>Starts reading as soon as a file has come, and looks now and then whether another host has left one behind.</summary>
+internal sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log) : WorkBeside
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(20), Kept = TimeSpan.FromDays(7);
+
+    private readonly SemaphoreSlim entered = new(1);
+
+    public void Wake() => entered.Release();
+
+    protected override async Task WorkAsync(CancellationToken stopping)
+    {
+        while (!stopping.IsCancellationRequested)
+        {
+            await entered.WaitAsync(Pause, stopping);
+            try
+            {
+                await reader.RunAsync(stopping);
+                // a file that nobody has confirmed within a week is no longer looked at
+                foreach (var old in await imports.OlderThanAsync(Kept, stopping)) await imports.LeaveAsync(old, stopping);
+            }
+#pragma warning disable CA1031 // the database may be away for a while; the files wait in it
+            catch (Exception e) when (e is not OperationCanceledException || !stopping.IsCancellationRequested)
+#pragma warning restore CA1031
+            {
+                log.LogError(e, "Imports could not be read; it is tried again.");
+            }
+        }
+    }
+
+    public override void Dispose()
+    {
+        entered.Dispose();
+        base.Dispose();
+    }
+}

@@ -1,0 +1,143 @@
+using System.Collections.Immutable;
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using MailKit;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace Procedures.Api.Application.Mail.Smtp;
+
+/// <summary>One signed-in connection to the mail server, for one mail after the other. It remembers what the server says of each recipient.</summary>
+internal sealed class SmtpSession : SmtpClient, ITransferProgress
+{
+    /// <summary>
+    /// RFC 5321 4.5.3.2.6: a server may take ten minutes over a mail that it has in full. Whoever hangs up before sends it twice.
+    /// </summary>
+    internal static readonly TimeSpan ForTheWholeMail = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan Farewell = TimeSpan.FromSeconds(2);
+
+    private readonly SmtpOptions options;
+    private readonly MailTokens? tokens;
+    private ImmutableArray<Mailbox> to = [];
+    private RecipientResult?[] settled = [];
+    private MailStage stage = MailStage.Connect;
+
+    public SmtpSession(SmtpOptions options, MailTokens? tokens)
+    {
+        (this.options, this.tokens) = (options, tokens);
+        Wait(options.Timeout);
+        // a closed network reaches no list of revoked certificates
+        CheckCertificateRevocation = false;
+        ServerCertificateValidationCallback = ServerCertificate.TrustedBy(options.TrustedCertificate);
+    }
+
+    /// <returns>Why the server cannot be reached, cannot be trusted or does not let us in; null when it does.</returns>
+    public async Task<SmtpFault?> OpenAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            await ConnectAsync(await ReachAsync(cancellation), options.Host!, options.Port, options.Security switch
+            {
+                SmtpSecurity.StartTls => SecureSocketOptions.StartTls,
+                SmtpSecurity.Tls => SecureSocketOptions.SslOnConnect,
+                SmtpSecurity.None => SecureSocketOptions.None,
+            }, cancellation);
+            stage = MailStage.SignIn;
+            if (tokens is not null) await AuthenticateAsync(new SaslMechanismOAuth2(options.UserName!, await tokens.CurrentAsync(cancellation)), cancellation);
+            else if (options.UserName is { } userName) await AuthenticateAsync(Encoding.UTF8, new NetworkCredential(userName, options.Password), cancellation);
+            return null;
+        }
+        catch (Exception e) when (FaultOf(e, cancellation) is { } fault)
+        {
+            // the server may have taken the token back before its time
+            if (fault.Stage == MailStage.SignIn) tokens?.Forget();
+            return fault;
+        }
+    }
+
+    /// <summary>Without the pause that collects small packets: a mail ends in one, and would wait 40 ms for it.</summary>
+    private async Task<Socket> ReachAsync(CancellationToken cancellation)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(options.Timeout);
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(options.Host!, options.Port, limit.Token);
+            return socket;
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Hands one mail over. The server's and the net's faults are answers; after a broken connection <see cref="MailService.IsConnected"/> is false.</summary>
+    public async Task<ImmutableArray<RecipientResult>> SendAsync(MailMessage mail, CancellationToken cancellation)
+    {
+        if ((mail.From.NeedsSmtpUtf8 || mail.To.Any(one => one.NeedsSmtpUtf8)) && !Capabilities.HasFlag(SmtpCapabilities.UTF8))
+            return [.. mail.To.Select(new SmtpFault(MailVerdict.Permanent, MailStage.Recipient, 0, "The server takes no international addresses (SMTPUTF8).").For)];
+        (to, settled, stage) = (mail.To, new RecipientResult?[mail.To.Length], MailStage.Sender);
+        Wait(options.Timeout);
+        try
+        {
+            var answer = await SendAsync(FormatOptions.Default, MimeMail.Of(mail), MimeMail.Address(mail.From), mail.To.Select(MimeMail.Address), cancellation, this);
+            Settle(new(MailVerdict.Accepted, MailStage.Content, (int)SmtpStatusCode.Ok, answer));
+        }
+        catch (Exception e) when (FaultOf(e, cancellation) is { } fault)
+        {
+            Settle(fault);
+        }
+        return [.. settled.Select(result => result!)];
+    }
+
+    /// <summary>Says good-bye, but does not wait for the answer of a server that has none.</summary>
+    public async Task CloseAsync()
+    {
+        Wait(Farewell);
+        await DisconnectAsync(quit: true, CancellationToken.None);
+    }
+
+    /// <summary>Not told beforehand: it would be written twice for that, and no server finds a reminder too large.</summary>
+    protected override Task<long> GetSizeAsync(FormatOptions options, MimeMessage message, CancellationToken cancellationToken) => Task.FromResult(-1L);
+
+    protected override void OnSenderAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) => stage = MailStage.Recipient;
+
+    protected override void OnSenderNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
+    {
+        // what it says of the recipients after that is of no interest
+        Settle(SmtpFault.Of(MailStage.Sender, response));
+        base.OnSenderNotAccepted(message, mailbox, response);
+    }
+
+    /// <summary>The others get the mail all the same.</summary>
+    protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
+        Settle(SmtpFault.Of(MailStage.Recipient, response), mailbox.Address);
+
+    void ITransferProgress.Report(long bytesTransferred) => Begun();
+
+    void ITransferProgress.Report(long bytesTransferred, long totalSize) => Begun();
+
+    /// <summary>The content is on its way: from now on the server may have the mail, whatever comes.</summary>
+    private void Begun()
+    {
+        if (stage == MailStage.Content) return;
+        stage = MailStage.Content;
+        Wait(ForTheWholeMail);
+    }
+
+    private void Wait(TimeSpan patience) => Timeout = (int)patience.TotalMilliseconds;
+
+    private SmtpFault? FaultOf(Exception fault, CancellationToken cancellation) =>
+        cancellation.IsCancellationRequested ? null : SmtpFault.Of(fault, stage, TimeSpan.FromMilliseconds(Timeout));
+
+    /// <summary>The first word about a recipient is the one that counts.</summary>
+    private void Settle(SmtpFault fate, string? address = null)
+    {
+        for (var i = 0; i < to.Length; i++)
+            if (address is null || to[i].WireAddress == address) settled[i] ??= fate.For(to[i]);
+    }
+}

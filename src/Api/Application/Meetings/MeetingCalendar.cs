@@ -1,0 +1,57 @@
+using Ical.Net;
+using Ical.Net.CalendarComponents;
+using Ical.Net.DataTypes;
+using Ical.Net.Serialization;
+using Procedures.Api.Application.Mail;
+using Calendar = Ical.Net.Calendar;
+
+namespace Procedures.Api.Application.Meetings;
+
+/// <summary>A meeting as a calendar keeps it. The same id with a higher sequence takes the place of what was sent before.</summary>
+/// <param name="Id">the same for all invitations to one meeting</param>
+/// <param name="Sequence">grows with each news of the same meeting</param>
+/// <param name="At">null: the calendar shows a whole day</param>
+internal sealed record CalendarMeeting(string Id, int Sequence, Instant SentAt, DateOnly On, TimeOnly? At, string Title, string? Place, string? Agenda)
+{
+    public static readonly TimeSpan Length = TimeSpan.FromMinutes(90);
+
+    /// <summary>It does not take place: calendars take it out.</summary>
+    public bool IsCancelled { get; init; }
+}
+
+/// <summary>Writes a meeting as a calendar file (RFC 5545), which mail programs offer to put into the calendar, to move there or to take out.</summary>
+internal static class MeetingCalendar
+{
+    public static MailCalendar Of(CalendarMeeting meeting, Mailbox organiser, Mailbox invited)
+    {
+        var method = meeting.IsCancelled ? "CANCEL" : "REQUEST";
+        var entry = new CalendarEvent
+        {
+            Uid = meeting.Id,
+            Sequence = meeting.Sequence,
+            DtStamp = Utc(meeting.SentAt.InVietnam),
+            Summary = meeting.Title,
+            Location = meeting.Place,
+            Description = meeting.Agenda,
+            Status = meeting.IsCancelled ? EventStatus.Cancelled : EventStatus.Confirmed,
+            Organizer = new Organizer { Value = Address(organiser), CommonName = organiser.Name ?? organiser.Address },
+            // excuses are given to the secretary, not to the mailbox of a machine
+            Attendees = [new Attendee(Address(invited)) { CommonName = invited.Name ?? invited.Address, Role = "REQ-PARTICIPANT", Rsvp = false }],
+        };
+        if (meeting.At is { } at)
+        {
+            var start = new DateTimeOffset(meeting.On.ToDateTime(at), Instant.VietnamOffset);
+            (entry.DtStart, entry.DtEnd) = (Utc(start), Utc(start + CalendarMeeting.Length));
+        }
+        else
+        {
+            (entry.DtStart, entry.DtEnd) = (new CalDateTime(meeting.On), new CalDateTime(meeting.On.AddDays(1)));
+        }
+        var calendar = new Calendar { Method = method, ProductId = "-//Procedures//Meetings//VI" };
+        calendar.Events.Add(entry);
+        return new MailCalendar(method, new CalendarSerializer().SerializeToString(calendar) ?? throw new InvalidOperationException("A calendar without text."));
+    }
+
+    private static CalDateTime Utc(DateTimeOffset time) => new(time.UtcDateTime);
+    private static Uri Address(Mailbox mailbox) => new($"mailto:{mailbox.WireAddress}");
+}

@@ -1,0 +1,17 @@
+using Procedures.Api.Application.Mail;
+using QRCoder;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>
+/// The code in the upper corner of a paper. Whoever points a telephone at it comes, after the sign-in, to the step to which the paper belongs: to send it, to put the
+/// signed sheet on its line, or to go on. It holds an address and nothing of what the paper says.
+/// </summary>
+internal sealed class PaperCodes(MailAddresses addresses)
+{
+    private const int DotsPerSquare = 8;
+
+    /// <summary>Null for a ballot: what nobody signs has no way back, and tells nobody whose it is.</summary>
+    public byte[]? Of(CaseId @case, string paper, string html) =>
+        html.Contains("class=\"sign\"", StringComparison.Ordinal) ? PngByteQRCodeHelper.GetQRCode(addresses.OfPaper(@case, paper), QRCodeGenerator.ECCLevel.L, DotsPerSquare, drawQuietZones: false) : null;
+}

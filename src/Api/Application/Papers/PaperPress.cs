@@ -1,0 +1,102 @@
+using System.Collections.Concurrent;
+using HandlebarsDotNet;
+using HandlebarsDotNet.IO;
+using Procedures.Own;
+using Procedures.Papers;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>
+/// Prints papers by the templates of their day: what the office has written, else what comes with the program. Everything put into one is escaped; what is not known
+/// leaves a dotted line to be filled in by hand.
+/// </summary>
+internal sealed class PaperPress
+{
+    /// <summary>What stands where a value is missing.</summary>
+    public const string Blank = "……";
+
+    /// <summary>Each is some hundred kilobytes once papers were printed by it.</summary>
+    private const int MostKept = 12;
+
+    private readonly Shipped shipped;
+    private readonly PaperType delivered;
+    private readonly ConcurrentDictionary<string, PaperType> own = [];
+
+    public PaperPress(Shipped shipped) => (this.shipped, delivered) = (shipped, new PaperType(TemplateTexts.On(shipped, OwnLayer.Empty, default), null));
+
+    /// <summary>The templates as they stand on a day.</summary>
+    public PaperType On(OwnLayer layer, DateOnly day)
+    {
+        // the same entries make the same templates, whatever the day
+        var standing = string.Join(' ', layer.Keys(TemplateKind.Kind).Select(key => layer.At(TemplateKind.Kind, key, day)?.Number).OfType<int>());
+        if (standing.Length == 0) return delivered;
+        if (own.Count > MostKept) own.Clear();
+        return own.GetOrAdd(standing, _ => new PaperType(TemplateTexts.On(shipped, layer, day), delivered));
+    }
+
+    /// <summary>The same with a text that somebody is still writing; what is wrong with it is wrong here, too.</summary>
+    public static PaperType Trying(PaperType type, string template, string text) => new(type.Texts.With(template, text), null);
+}
+
+/// <summary>The templates of one day, ready to print. A case is never left without its paper: what the office's own template cannot print, the delivered one does.</summary>
+/// <param name="otherwise">null: there is nothing else</param>
+internal sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
+{
+    private readonly IHandlebars handlebars = Handlebars.Create(new HandlebarsConfiguration { FormatterProviders = { new DottedLine() } });
+    private readonly ConcurrentDictionary<string, Lazy<HandlebarsTemplate<object, object>?>> ready = [];
+    private readonly HashSet<string> parts = [];
+
+    public TemplateTexts Texts => texts;
+
+    /// <summary>The paper as HTML. One whose template is no longer there is printed plainly: a case keeps the drawing it began with.</summary>
+    public string Print(string? template, object words)
+    {
+        var name = NameOf(template);
+        if (ready.GetOrAdd(name, _ => new(() => Compile(name))).Value is { } compiled)
+            try
+            {
+                return compiled(words);
+            }
+            catch (HandlebarsException) when (otherwise is not null)
+            {
+                // told with the line when the template was saved; an upgrade may have taken away what it stood on
+            }
+        return otherwise?.Print(template, words) ?? "";
+    }
+
+    /// <summary>The template as it is written; the plain one where there is none.</summary>
+    public string TextOf(string? template) => texts[NameOf(template)] ?? "";
+
+    private string NameOf(string? template) => template is not null && texts[template] is not null ? template : TemplateTexts.Plain;
+
+    private HandlebarsTemplate<object, object>? Compile(string name)
+    {
+        if (texts.Fault(name) is not null) return null;
+        lock (parts)
+        {
+            Take(name);
+            return handlebars.Compile(texts[name]!);
+        }
+    }
+
+    private void Take(string template)
+    {
+        foreach (var part in texts.Read(template)!.Parts)
+            if (parts.Add(part.Name))
+            {
+                handlebars.RegisterTemplate(part.Name, texts[part.Name]!);
+                Take(part.Name);
+            }
+    }
+
+    private sealed class DottedLine : IFormatterProvider, IFormatter
+    {
+        public bool TryCreateFormatter(Type type, out IFormatter formatter)
+        {
+            formatter = this;
+            return type == typeof(UndefinedBindingResult);
+        }
+
+        public void Format<T>(T value, in EncodedTextWriter writer) => writer.Write(PaperPress.Blank);
+    }
+}

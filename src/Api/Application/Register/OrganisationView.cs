@@ -1,0 +1,28 @@
+using Procedures.Api.Application.Cases;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>A node of the tree on the case clock's day.</summary>
+/// <param name="Members">members counted in it and below</param>
+/// <param name="Above">the way up, nearest first</param>
+/// <param name="Kind">loại hình, by its id</param>
+/// <param name="Place">the place that its papers name</param>
+/// <param name="Symbol">what stands after the type in the numbers of its papers</param>
+/// <param name="ProvisionalCode">the code was made up, another may take its place</param>
+/// <param name="Path">"Chi bộ thôn 3, Đảng bộ xã A"</param>
+public sealed record OrganisationView(
+    int Id, string Code, string Name, string Type, string TypeName, int? Parent, string? Area, IReadOnlyList<string> Flags, int? Members, int Children,
+    IReadOnlyList<OrganisationReference> Above, string Path, IReadOnlyList<PostView> Posts, string? Kind = null, string? KindName = null,
+    string? Place = null, string? Symbol = null, TermView? Term = null, bool ProvisionalCode = false, DateOnly? Founded = null, DateOnly? Dissolved = null);
+
+/// <summary>What somebody reads of an organisation outside his reach: how it is called, and what it belongs to.</summary>
+public sealed record NamedOrganisationView(int Id, string Name, string Path);
+
+/// <summary>The term of a committee: its name and first day.</summary>
+public sealed record TermView(DateOnly From, string Name);
+
+/// <summary>Somebody's post. <c>Person</c> and <c>Name</c> of the holder.</summary>
+public sealed record PostView(string Role, string Name, OrganisationReference Organisation, int Person, string Holder, DateOnly From, DateOnly? To, bool Absent);
+
+/// <summary>A list with the cursor of its next page.</summary>
+public sealed record Page<T>(IReadOnlyList<T> Items, string? Next);

@@ -1,0 +1,271 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Deadlines;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>What came of an act on the register, or would come of it.</summary>
+/// <param name="Detail">what changes, old → new</param>
+/// <param name="Touches">whom and what it touches, in sentences</param>
+/// <param name="Person">whom it is about; of a refusal: who is there already</param>
+/// <param name="Repeated">the same request was answered before; nothing was done again</param>
+public sealed record RegisterActResult(Refusal? Refusal, Text Detail, IReadOnlyList<Text> Touches, PersonId? Person = null, OrganisationId? Organisation = null, bool Repeated = false)
+{
+    /// <summary>The member as he was and as he is now.</summary>
+    internal (MemberRecord Before, MemberRecord After)? Changed { get; init; }
+
+    internal static RegisterActResult No(Refusal refusal, PersonId? person = null) => new(refusal, new(""), [], person);
+}
+
+/// <summary>
+/// Acts on organisations and members by hand, one at a time over all hosts. What is written, the entry in the protocol and the note that open work has to
+/// follow are one commit; then the work follows.
+/// </summary>
+public sealed class RegisterCommands
+{
+    // above so many open cases nobody waits for the exact number of those whose people change
+    private const int MostTried = 200;
+
+    // what a campaign has opened for everybody follows the register
+    private static readonly Statement OpenCaseOf = new($"select number from cases where subject_person = $1 and parent is null and status in ('running', 'suspended') and {ByClass.Open} order by opened_at limit 1", Int);
+    // of need-to-know cases nobody is told a number
+    private static readonly Statement OpenCasesAt = new($"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from cases where organisation = $1 and status in ('running', 'suspended')", Int);
+    private static readonly Statement SameName = new("select id, name, birth_date, birth_known, state from persons where search = $1 order by id", Str);
+    private static readonly Statement MembersBelow = new("select count(*) from persons where unit_path >= $1 and unit_path < $2 and state in ('official', 'probationary')", Str, Str);
+    private static readonly Statement CasesBelow = new($"select id from cases where unit_path >= $1 and unit_path < $2 and status in ('running', 'suspended') and {ByClass.Open}", Str, Str);
+
+    private readonly IStore store;
+    private readonly ReferenceDataCache register;
+    private readonly CaseClock clock;
+    private readonly CaseDryRun looks;
+    private readonly Rerouting rerouting;
+    private readonly CampaignFollowing following;
+
+    internal RegisterCommands(IStore store, ReferenceDataCache register, CaseClock clock, CaseDryRun looks, Rerouting rerouting, CampaignFollowing following) =>
+        (this.store, this.register, this.clock, this.looks, this.rerouting, this.following) = (store, register, clock, looks, rerouting, following);
+
+    /// <summary>Told of whom something was not done because of a case that only its circle knows.</summary>
+    internal Func<PersonId, Task>? Attempted { get; init; }
+
+    /// <summary>What would come of it: the refusal, or what changes and whom it touches. Changes nothing.</summary>
+    /// <param name="proposes">he would only propose it to those who may do it</param>
+    public async Task<RegisterActResult> LookAsync(Viewer by, RegisterAct act, bool proposes = false)
+    {
+        var (result, after) = await RunAsync(by, act, null, write: false, proposes: proposes);
+        if (result.Refusal is not null || after is null || act is not (MoveOrganisation or EndOrganisation or EditOrganisation)) return result;
+        return result with { Touches = [.. result.Touches, .. await TouchedAsync(((OrganisationAct)act).Organisation, after)] };
+    }
+
+    /// <summary>Does it. The same request with the same key does it once.</summary>
+    /// <param name="proposal">which proposal is followed by it; refused when somebody has answered that already</param>
+    public async Task<RegisterActResult> DoAsync(Viewer by, RegisterAct act, Idempotency? idempotency = null, long? proposal = null)
+    {
+        var (result, after) = await RunAsync(by, act, idempotency, write: true, proposal);
+        if (result.Refusal is null && !result.Repeated && after is not null)
+        {
+            await register.RefreshAsync();
+            await rerouting.SoonAsync();
+        }
+        if (result is { Refusal: null, Repeated: false, Changed: var (before, now) }) await following.TellAsync(by, before, now);
+        return result;
+    }
+
+    private async Task<(RegisterActResult Result, OrganisationDirectory? After)> RunAsync(Viewer by, RegisterAct act, Idempotency? idempotency, bool write, long? proposal = null, bool proposes = false)
+    {
+        var done = await DecideAsync(by, act, idempotency, write, proposal, proposes);
+        if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person } && Attempted is { } tell) await tell(person);
+        return done;
+    }
+
+    private Task<(RegisterActResult Result, OrganisationDirectory? After)> DecideAsync(Viewer by, RegisterAct act, Idempotency? idempotency, bool write, long? proposal, bool proposes) => store.RunAsync(async session =>
+    {
+        var number = await AuditLog.NextAsync(session);
+        var version = 0L;
+        RegisterActResult? answered = null;
+        List<Query> queries = [new(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0))];
+        if (idempotency is not null)
+            queries.Add(AuditLog.Answered(idempotency, (hash, person, organisation) => answered = hash == idempotency.BodyHash
+                ? new(null, new(""), [], person, organisation, Repeated: true) : RegisterActResult.No(Idempotency.KeyReused)));
+        if (proposal is { } followed) queries.Add(ProposalCommands.Answering(followed, () => answered = RegisterActResult.No(ProposalCommands.Answered)));
+        await session.ReadAsync([.. queries]);
+        if (answered is not null) return (answered, null);
+        var current = await register.AtAsync(version, session.ReadAsync);
+        return act switch
+        {
+            MemberAct member => await MemberAsync(session, by, member, current, number, idempotency, write, proposal, proposes),
+            OrganisationAct organisation => await OrganisationAsync(session, by, organisation, current, number, idempotency, write),
+            _ => throw new InvalidOperationException($"Nobody does {act.Name}."),
+        };
+    }, alone: true);
+
+    private async Task<(RegisterActResult, OrganisationDirectory?)> MemberAsync(
+        ITransaction session, Viewer by, MemberAct act, ReferenceData current, int number, Idempotency? idempotency, bool write, long? proposal, bool proposes)
+    {
+        var (directory, now) = (current.Directory, clock.Now);
+        if (act is AddMember add)
+        {
+            var wanted = Complete(add.Record with { Name = MemberActs.Tidy(add.Record.Name) }, current);
+            if (!add.Another && wanted.Born is { } born)
+            {
+                var same = new List<(PersonId Id, string State)>();
+                await session.ReadAsync(new Query(SameName.With(Folded.Of(wanted.Name)), row =>
+                {
+                    if (row.DayOrNull(2) is { } first && MemberActs.IsSame(wanted.Name, born, row.Text(1), new KnownDay(first, (KnownPart)row.Int(3)))) same.Add((row.Person(0), row.Text(4)));
+                }));
+                // a member, or somebody who was one, is met as he is; of a sympathiser the history goes on
+                if (same.FirstOrDefault(one => MemberStates.IsMember(one.State) || MemberStates.HasEnded(one.State)) is { Id: var there } && there != default)
+                {
+                    var known = (await HistoryAsync(session, there, now))[^1].Record;
+                    return (RegisterActResult.No(MemberActs.There(known, new(directory, now.Day, now, [], null, "")), there), null);
+                }
+                if (same.Count > 0) wanted = wanted with { Id = same[0].Id };
+            }
+            act = add with { Record = wanted };
+        }
+        var history = act.Person == default ? [] : await HistoryAsync(session, act.Person, now);
+        string? open = null;
+        if (act.Person != default) await session.ReadAsync(new Query(OpenCaseOf.With(act.Person), row => open = row.Text(0)));
+        var facts = new MemberFacts(directory, now.Day, now, history, open, RegisterRows.CauseOf(number));
+        var record = (act as AddMember)?.Record ?? facts.Record;
+        if (record is null) return (RegisterActResult.No(Problems.NotFound), null);
+        if (act.Person == by.Person && !proposes) return (RegisterActResult.No(OwnRecord), null);
+        var cells = new[] { record.Cell, (act as MoveMember)?.To, (act as EditMember)?.Wanted.Cell }.OfType<OrganisationId>().Where(cell => directory.Find(cell) is not null).Distinct();
+        foreach (var cell in cells)
+            if (!(proposes ? RegisterRights.MayPropose(cell, by.Person, directory, now.Day) : RegisterRights.MayEditMembersOf(cell, by.Person, directory, now.Day))) return (RegisterActResult.No(cell == record.Cell ? Refusal.NotAllowed : OutOfReach(directory.Get(cell))), null);
+        var decision = MemberActs.Decide(act, facts);
+        if (decision.Refusal is { } refusal) return (RegisterActResult.No(refusal), null);
+        if (Leaves(act) && await IsUnderReviewAsync(session, act.Person)) return (RegisterActResult.No(Refusal.SpeakFirst), null);
+        if (!write) return (new(null, decision.Detail, decision.Warnings, act.Person), null);
+
+        var person = act.Person;
+        var added = decision.Added;
+        if (person == default)
+        {
+            await session.ReadAsync(new Query(StepStatements.TakePersonId.With(), row => person = new PersonId(int.Parse(row.Text(0), CultureInfo.InvariantCulture))));
+            added = [.. added.Select(row => row with { Record = row.Record with { Id = person } })];
+        }
+        var after = decision.Posts.IsEmpty && (directory.NameOf(person) is not { } name || added.IsEmpty || name == added[^1].Record.Name) ? null : directory.Replacing([], decision.Posts);
+        var at = added.IsEmpty ? record.Cell : added[^1].Cell;
+        await session.CommitAsync(
+        [
+            .. RegisterRows.Of(history, added, directory, now), .. decision.Posts.Select(RegisterRows.Of), .. Routing(directory, after), .. proposal is { } followed ? [ProposalCommands.Accepting(followed, by, now)] : Array.Empty<Call>(),
+            AuditLog.Adding(number, now, by.Person, by.Name, act.Name, new(person, record.Name, Organisation: at, First: act.Since, Other: act.On?.ToString(), Reason: act.Why?.Trim(), Detail: decision.Detail.Vi), idempotency),
+        ]);
+        return (new(null, decision.Detail, decision.Warnings, person) { Changed = act is AddMember || MemberHistory.AsOf([.. history, .. added], now.Day, now) is not { } changed ? null : (record, changed) }, after);
+    }
+
+    /// <summary>Nobody is moved, and nobody's membership ends, past a case about him that is open; who has died has died.</summary>
+    private static bool Leaves(MemberAct act) => act is MoveMember or EndMember { State: not MemberStates.Deceased } || act is EditMember edit && edit.Seen.Cell != edit.Wanted.Cell;
+
+    private static async Task<bool> IsUnderReviewAsync(ITransaction session, PersonId person)
+    {
+        var open = false;
+        await session.ReadAsync(new Query(StepStatements.ReadRestricted.With(person), _ => open = true));
+        return open;
+    }
+
+    private async Task<(RegisterActResult, OrganisationDirectory?)> OrganisationAsync(
+        ITransaction session, Viewer by, OrganisationAct act, ReferenceData current, int number, Idempotency? idempotency, bool write)
+    {
+        var (directory, now) = (current.Directory, clock.Now);
+        var today = now.Day;
+        if (!May(act, by, directory, today)) return (RegisterActResult.No(directory.Find(act.Organisation) is null && act is not FoundOrganisation ? Problems.NotFound : Refusal.NotAllowed), null);
+        var (members, others, open, known) = (0, 0, 0, 0);
+        var from = act.Since is { } since && since > today ? since : today;
+        await session.ReadAsync(
+            new(OpenCasesAt.With(act.Organisation), row => (open, known) = ((int)row.Long(0), (int)row.Long(1))),
+            new(StepStatements.ReadRoll.With(act.Organisation, from), row =>
+            {
+                var one = MemberJson.Read(row.Text(0));
+                if (one.IsMember) members++;
+                else if (one.State is MemberStates.Applicant or MemberStates.Sympathiser) others++;
+            }));
+        var decision = OrganisationActs.Decide(act, new(directory, today, now, members, others, known));
+        if (decision.Refusal is { } refusal) return (RegisterActResult.No(refusal), null);
+        // nobody would have its case any more
+        if (act is EndOrganisation { Into: null } && open > known) return (RegisterActResult.No(Refusal.SpeakFirst), null);
+        var after = directory.Replacing(decision.Organisations, decision.Posts);
+        var one = decision.Organisations[0];
+        var result = new RegisterActResult(null, decision.Detail, [], Organisation: one.Id);
+        if (!write) return (result, after);
+
+        var calls = new List<Call>();
+        foreach (var changed in decision.Organisations)
+        {
+            calls.AddRange(RegisterRows.Of(changed));
+            if (directory.Find(changed.Id) is not null) calls.AddRange(RegisterRows.Moving(directory.PathAt(changed.Id, today), after.PathAt(changed.Id, today)));
+        }
+        calls.AddRange(decision.Posts.Select(RegisterRows.Of));
+        if (decision.PeopleGoTo is { } cell) calls.AddRange(await RegisterRows.FollowingAsync(new FactLoader(session.ReadAsync, now), one.Id, cell, act.Since, after, now, RegisterRows.CauseOf(number)));
+        calls.AddRange(Routing(directory, after));
+        calls.Add(AuditLog.Adding(number, now, by.Person, by.Name, act.Name, new(PersonName: one.Name, Organisation: one.Id, First: act.Since, Other: act.On?.ToString(), Reason: act.Why?.Trim(), Detail: decision.Detail.Vi), idempotency));
+        await session.CommitAsync(calls);
+        return (result, after);
+    }
+
+    private static bool May(OrganisationAct act, Viewer by, OrganisationDirectory directory, DateOnly today)
+    {
+        bool Edits(string type, OrganisationId at) => directory.Find(at) is not null && RegisterRights.MayEdit(type, at, by.Person, directory, today);
+        if (act is FoundOrganisation found) return Edits(found.Profile.Type, found.Parent);
+        if (directory.Find(act.Organisation) is not { } one || !Edits(directory.TypeAt(one.Id, today), one.Id)) return false;
+        return act switch
+        {
+            EditOrganisation edit => Edits(edit.Wanted.Type, one.Id),
+            // where it goes is his too, or does not exist: then the decision says so
+            MoveOrganisation move => directory.Find(move.Parent) is null || Edits(directory.TypeAt(one.Id, today), move.Parent),
+            EndOrganisation { Into: { } into } => directory.Find(into) is null || Edits(directory.TypeAt(one.Id, today), into),
+            _ => true,
+        };
+    }
+
+    private IEnumerable<Call> Routing(OrganisationDirectory before, OrganisationDirectory? after) =>
+        after is null ? [] : [DefinitionStore.MoveVersion.With(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
+
+    /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
+    private async Task<IEnumerable<Text>> TouchedAsync(OrganisationId moved, OrganisationDirectory after)
+    {
+        var current = register.Current;
+        var path = current.Directory.PathAt(moved, clock.Today);
+        var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
+        var (members, cases) = (0, new List<CaseId>());
+        await store.ReadAsync(default, new(MembersBelow.With(path, end), row => members = (int)row.Long(0)), new(CasesBelow.With(path, end), row => cases.Add(row.Case(0))));
+        if (members + cases.Count == 0) return [];
+        var told = new Text($"{Written(members)} đảng viên, {Written(cases.Count)} hồ sơ đang mở chuyển theo", $"{Written(members)} members and {Written(cases.Count)} open cases go along");
+        if (cases.Count > MostTried) return [new(told.Vi + "; việc đổi người nhận theo tổ chức mới.", told.En + "; work finds its people anew.")];
+        var rerouted = 0;
+        foreach (var state in (await StoredCases.ReadAsync(queries => store.ReadAsync(default, queries), cases)).Values)
+            if (current.Definitions.Find(state.DefinitionVersion) is { } definition
+                && await looks.TryAsync(state, new RerouteWork("–") { By = Actor.Clock }, current with { Directory = after }, definition) is Accepted accepted)
+                rerouted += accepted.Events.OfType<WorkItemAssigned>().Count(one => !one.Assignees.Select(who => who.Person).SequenceEqual(state.WorkItems[one.WorkItem].Assignees.Select(who => who.Person)));
+        return [rerouted == 0 ? new(told.Vi + ".", told.En + ".") : new($"{told.Vi}; {Written(rerouted)} việc đổi người nhận.", $"{told.En}; {Written(rerouted)} work items go to other people.")];
+    }
+
+    /// <summary>What follows from the dates given: the end of probation, and the right to vote of a full member.</summary>
+    private MemberRecord Complete(MemberRecord record, ReferenceData current)
+    {
+        if (record.JoinDate is not { } joined || current.Rules.At("probation", clock.Today, current.Province).Content is not DurationRule { Duration: { Unit: DeadlineUnit.Months, Amount: var months } }) return record;
+        var end = joined.AddMonths(months);
+        return record.State == MemberStates.Probationary ? record with { ProbationEnd = record.ProbationEnd ?? end } : record with { VotingFrom = record.VotingFrom ?? record.OfficialDate ?? end };
+    }
+
+    private static async Task<ImmutableArray<MemberRow>> HistoryAsync(ITransaction session, PersonId person, Instant now) => [.. await new FactLoader(session.ReadAsync, now).HistoryAsync(person)];
+
+    private static string Written(int number) => Procedures.Api.Application.Shared.Written.Number(number);
+    private static readonly Refusal OwnRecord = new("own-record", "Đồng chí không sửa được thông tin của chính mình; đề nghị cán bộ khác sửa.", "You cannot edit your own record; ask another officer.");
+    private static Refusal OutOfReach(Organisation cell) => new("out-of-reach", $"{cell.Name} ngoài phạm vi của đồng chí; việc này do cán bộ tổ chức cấp trên ghi.", $"{cell.NameEn} is out of your reach; the officer above notes this.");
+}

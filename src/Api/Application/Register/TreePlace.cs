@@ -1,0 +1,32 @@
+using System.Globalization;
+using Procedures.Api.Storage.Database;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Application.Register;
+
+/// <summary>
+/// A place in the tree of organisations as it is read, from above: the numbers on the way down. It stays a place when nobody is there any more, so that the
+/// next page of a list begins right after it.
+/// </summary>
+internal static class TreePlace
+{
+    public static int[] Of(OrganisationId id, OrganisationDirectory directory, DateOnly day) => [.. directory.AncestorsAt(id, day).Reverse().Append(id).Select(one => one.Value)];
+
+    public static IComparer<OrganisationId> OrderIn(OrganisationDirectory directory, DateOnly day) =>
+        Comparer<OrganisationId>.Create((a, b) => Of(a, directory, day).AsSpan().SequenceCompareTo(Of(b, directory, day)));
+
+    public static bool IsAfter(this int[] place, int[] other) => place.AsSpan().SequenceCompareTo(other) > 0;
+
+    public static string Write(int[] place) => Cursor.Write(string.Join('/', place));
+
+    /// <summary>Null for what is no place: the first page.</summary>
+    public static int[]? Read(string? cursor)
+    {
+        if (Cursor.Read(cursor, 1) is not [var way]) return null;
+        var steps = way.Split('/');
+        var place = new int[steps.Length];
+        for (var i = 0; i < place.Length; i++)
+            if (!int.TryParse(steps[i], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out place[i])) return null;
+        return place;
+    }
+}

@@ -1,0 +1,98 @@
+using System.Globalization;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Own;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Rules;
+
+/// <summary>
+/// Counts the running deadlines again that a new rule reaches, each case a step of its own with a line in its history. How far it has come is a setting of the installation: whichever
+/// host goes on finds what is left, and a case that has been recounted gives the same day again.
+/// </summary>
+internal sealed class OverrideRecounts(IStore store, ReferenceDataCache registers, OverrideImpactStore reach, SettingStore settings, CaseRunner runner, CaseClock clock, ILogger<OverrideRecounts> log) : WorkBeside
+{
+    private const string Followed = "own-followed";
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
+
+    private readonly SemaphoreSlim entered = new(1), oneAtATime = new(1);
+
+    public void Wake() => entered.Release();
+
+    protected override async Task WorkAsync(CancellationToken stopping)
+    {
+        while (!stopping.IsCancellationRequested)
+        {
+            await entered.WaitAsync(stopping);
+            try
+            {
+                await RunAsync(stopping);
+            }
+#pragma warning disable CA1031 // the database may be away for a while; what was entered waits in it
+            catch (Exception e) when (e is not OperationCanceledException || !stopping.IsCancellationRequested)
+#pragma warning restore CA1031
+            {
+                log.LogError(e, "The deadlines could not follow a new rule; it is tried again.");
+                await Task.Delay(Pause, stopping);
+                Wake();
+            }
+        }
+    }
+
+    /// <summary>Carries everything that was entered into the cases; answers how many were recounted.</summary>
+    internal async Task<int> RunAsync(CancellationToken cancel = default)
+    {
+        await oneAtATime.WaitAsync(cancel);
+        try
+        {
+            return await FollowAsync(cancel);
+        }
+        finally
+        {
+            oneAtATime.Release();
+        }
+    }
+
+    private async Task<int> FollowAsync(CancellationToken cancel)
+    {
+        var register = await registers.RefreshAsync(cancel);
+        var done = int.TryParse(await settings.GetAsync(Followed, cancel), CultureInfo.InvariantCulture, out var number) ? number : 0;
+        var later = register.Own.Entries.Where(entry => entry.Number > done).Select(entry => (entry.From, Kind: OwnKinds.Find(entry.Kind), entry)).Select(one => (one.From, Rule: one.Kind?.CountsBy(one.entry.Key), one.Kind, one.entry)).ToArray();
+        if (later.Length == 0) return 0;
+        var recounted = 0;
+        foreach (var (from, rule, kind, entry) in later.Where(one => one.Rule is not null))
+        {
+            var words = entry.Content is { } content ? kind!.Words(entry.Key, content, register.Look(clock.Today)).Vi : rule!;
+            foreach (var @case in (await reach.MovesAsync(register, [rule!], from, clock.Today, cancel)).Select(move => move.Case).Distinct())
+            {
+                await RecountAsync(@case, words, cancel);
+                recounted++;
+            }
+        }
+        await store.WriteAsync([SettingStore.Setting(Followed, later[^1].entry.Number.ToString(CultureInfo.InvariantCulture))], cancel);
+        return recounted;
+    }
+
+    private async Task RecountAsync(CaseId @case, string words, CancellationToken cancel)
+    {
+        try
+        {
+            await runner.HandleAsync(@case, new RecountDeadlines($"Quy định mới: {words}") { By = Actor.Clock }, cancel: cancel);
+        }
+#pragma warning disable CA1031 // one case that cannot go on must not hold up all others
+        catch (Exception e) when (e is not OperationCanceledException)
+#pragma warning restore CA1031
+        {
+            log.LogError(e, "The deadlines of case {Case} could not be recounted.", @case);
+        }
+    }
+
+    public override void Dispose()
+    {
+        entered.Dispose();
+        oneAtATime.Dispose();
+        base.Dispose();
+    }
+}

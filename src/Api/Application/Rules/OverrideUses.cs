@@ -1,0 +1,42 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Rules;
+using Procedures.Checks;
+using Procedures.Definitions;
+using Procedures.Own;
+
+namespace Procedures.Api.Application.Rules;
+
+/// <summary>A procedure and the places of its drawing that use a thing.</summary>
+internal sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Places)
+{
+    public Definition Definition => Drawing.Definition;
+    public IEnumerable<string> Steps => Places.Select(place => place.Node).OfType<string>().Distinct();
+}
+
+/// <summary>Where the procedures in force, also those that wait for an order to be switched on, use what an office may write over. Read again when one of them, or the office's own layer, has changed.</summary>
+internal sealed class OverrideUses(ReferenceDataCache registers, DefinitionVersionStore versions)
+{
+    private sealed record Known(string Of, ImmutableArray<Drawing> Drawings, ConcurrentDictionary<(OwnKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses);
+
+    private volatile Known? known;
+
+    /// <summary>The procedures that use a thing, in the order of their names.</summary>
+    public async Task<ImmutableArray<UsingProcedure>> OfAsync(OwnKind kind, string key, CancellationToken cancel = default)
+    {
+        var now = await KnownAsync(cancel);
+        return now.Uses.GetOrAdd((kind, key), one => [.. now.Drawings.Select(drawing => new UsingProcedure(drawing, [.. one.Kind.UsedIn(drawing, one.Key).Distinct()])).Where(use => !use.Places.IsEmpty)]);
+    }
+
+    private async Task<Known> KnownAsync(CancellationToken cancel)
+    {
+        var register = registers.Current;
+        Definition[] drawn = [.. register.Definitions.Drawn];
+        var of = $"{register.Own.Last} {string.Join(' ', drawn.Select(one => one.VersionId))}";
+        if (known is { } same && same.Of == of) return same;
+        var texts = await versions.JsonAsync(drawn.Select(one => one.VersionId), cancel);
+        var facts = ReferenceDataCache.CheckFacts(register, null);
+        return known = new(of, [.. drawn.Where(one => texts.ContainsKey(one.VersionId)).OrderBy(one => one.Name.Vi, StringComparer.InvariantCultureIgnoreCase).Select(one => new Drawing(WorkflowDocument.Parse(texts[one.VersionId]), facts))], new());
+    }
+}

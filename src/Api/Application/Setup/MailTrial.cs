@@ -1,0 +1,35 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Storage.Access;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Setup;
+
+/// <param name="Answer">the mail server's own words</param>
+public sealed record MailTrialView(string Address, bool Sent, string Answer);
+
+/// <summary>One mail to the administrator's own address, to see whether mails go out.</summary>
+public sealed class MailTrial
+{
+    private readonly AccessMails mails;
+    private readonly IMailTransport transport;
+    private readonly AccountStore accounts;
+
+    internal MailTrial(AccessMails mails, IMailTransport transport, AccountStore accounts) => (this.mails, this.transport, this.accounts) = (mails, transport, accounts);
+
+    public bool IsConfigured => transport.IsConfigured;
+
+    public async Task<string?> AddressOfAsync(Viewer viewer) => (await accounts.OfAsync(viewer.Person))?.Email;
+
+    /// <param name="address">his own; kept in the register when it is new. Null: the one that stands there</param>
+    public async Task<(MailTrialView? View, Refusal? Refusal)> SendAsync(Viewer viewer, string? address, Language language)
+    {
+        if (!IsConfigured) return (null, new("no-mail-server", "Chưa có máy chủ thư. Đề nghị đặt Smtp:Host trong cấu hình của máy chủ.", "There is no mail server. Set Smtp:Host in the configuration of the host."));
+        if (await accounts.OfAsync(viewer.Person) is not { } account) return (null, Refusal.NotAllowed);
+        var to = string.IsNullOrWhiteSpace(address) ? account.Email : address.Trim();
+        if (!Mailbox.IsAddress(to)) return (null, Refusal.At("address", "invalid", new("Đề nghị nhập thư điện tử của đồng chí, ví dụ binh@tinhuy.example.", "Give your own address, e.g. binh@tinhuy.example.")));
+        if (to != account.Email) await accounts.SaveAsync(account with { Email = to });
+        var answer = await mails.TryAsync(to!, viewer.Name, language);
+        return (new MailTrialView(to!, answer.Verdict == MailVerdict.Accepted, answer.Code > 0 ? $"{answer.Code} {answer.Text}" : answer.Text), null);
+    }
+}

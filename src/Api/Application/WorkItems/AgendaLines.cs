@@ -1,0 +1,95 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using Procedures.Api.Application.Cases;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Application.WorkItems;
+
+/// <summary>Work of another case that waits for a meeting, as a line of its agenda.</summary>
+/// <param name="Id">of the work item</param>
+/// <param name="Item">what the line is called; a row of the meeting's field "lines" with these words and "done" completes the work together with the meeting</param>
+/// <param name="Asks">the one thing that the meeting does not say already, answered in the row's "note"; null: a tick is enough</param>
+/// <param name="IsAlone">it asks for more, or the meeting's case may not speak of it: it is recorded on a page of its own</param>
+public sealed record AgendaLineView(string Id, string Item, FieldView? Asks, bool IsAlone)
+{
+    /// <summary>Name of the one paper that it needs: who ticks the line has it.</summary>
+    public string? Paper { get; init; }
+    /// <summary>Which of several answers the tick gives; null: there is only one.</summary>
+    public string? Answer { get; init; }
+    /// <summary>What the meeting hears of it: the text to be read out, the answer that came.</summary>
+    public IReadOnlyList<ToTellView> ToTell { get; init; } = [];
+    /// <summary>Nothing has to be said that the meeting may not have meant.</summary>
+    [JsonIgnore] public bool IsPlain => this is { Asks: null, Paper: null, Answer: null };
+}
+
+/// <summary>Words that stand in the form of work on the agenda already.</summary>
+/// <param name="IsRead">it is a text, to be read out</param>
+public sealed record ToTellView(string Label, string Words, bool IsRead);
+
+/// <summary>
+/// What a meeting says for the work on its agenda: its day, its place, who led it and who came are typed once, in the form of the meeting. Pure.
+/// </summary>
+internal static class AgendaLines
+{
+    /// <summary>A longer text stands below its line.</summary>
+    private const int MostInName = 200;
+
+    // by the ids that every meeting has
+    private static readonly string[] Same =
+        [MeetingFields.Place, MeetingFields.Chair, MeetingFields.MinutesTaker, MeetingFields.MinutesKeptAt, MeetingFields.EndedOn, MeetingFields.Roll, MeetingFields.Rest, MeetingFields.Length];
+
+    public static AgendaLineView Of(WorkItemView work)
+    {
+        var left = work.Form.Fields.Where(field => field is { Required: true, Shown: true, ReadOnly: false, Value: null } && !IsSaid(work, field)).ToArray();
+        var asks = left is [{ Type: "text" or "longText" or "number" } only] ? only : null;
+        var papers = Lacking(work);
+        // a meeting may not speak of what only a circle knows
+        FieldView[] known = work.IsRestricted ? [] : [.. work.Form.Fields.Where(field => field is { ReadOnly: true, Shown: true, Private: false, Type: not "file", ValueWords.Length: > 0 })];
+        // the cell knows its own name: a line about it is called by what it is about
+        var about = work.Case.Subject is { Kind: Subject.OrganisationKind, About: null } own && own.Id == work.Case.Organisation.Id ? known.FirstOrDefault(field => field is { Type: "text", ValueWords.Length: <= MostInName }) : null;
+        return new AgendaLineView(work.Id, $"{work.Step.Name}: {about?.ValueWords ?? work.Case.Subject.Name} ({work.Case.Number})", asks, work.IsRestricted || left.Length + papers.Length > (asks is null && left.Length > 0 ? 0 : 1) || !IsStraight(work))
+        {
+            Paper = papers is [var paper] ? paper.Name : null, Answer = work is { FindsOutcome: false, Outcomes: [var first, _, ..] } ? first.Label : null,
+            ToTell = [.. known.Where(field => field != about).Select(field => new ToTellView(field.Label, field.ValueWords!, field.Type == "longText"))],
+        };
+    }
+
+    /// <summary>The work's form with what the meeting says; the rest as it begins.</summary>
+    /// <param name="meeting">what stands in the meeting's form</param>
+    public static JsonObject Fill(WorkItemView work, JsonElement meeting)
+    {
+        var data = new JsonObject();
+        foreach (var field in work.Form.Fields.Where(field => !field.ReadOnly))
+            if ((Said(work, field, meeting) ?? field.Value) is { } value) data[field.Id] = JsonNode.Parse(value.GetRawText());
+        // it was no meeting of its own
+        if (work.Form.Fields.Any(field => field.Id == MeetingFields.Combined)) data[MeetingFields.Combined] = true;
+        return data;
+    }
+
+    /// <param name="note">the answer to what the line asks</param>
+    public static CompleteRequest Completion(WorkItemView work, JsonElement meeting, string? note)
+    {
+        var data = Fill(work, meeting);
+        if (Of(work).Asks is { } asks) data[asks.Id] = note;
+        var papers = Lacking(work).ToDictionary(line => line.Code, _ => new DossierTickRequest(DossierState.Checked));
+        return new CompleteRequest(work.FindsOutcome ? null : work.Outcomes[0].Id, JsonSerializer.SerializeToElement(data), papers, null, null, work.Version) { OnSheet = true };
+    }
+
+    private static bool IsSaid(WorkItemView work, FieldView field) => field.Id == work.EventDate || field.Id == MeetingFields.Combined || Same.Contains(field.Id);
+
+    private static JsonElement? Said(WorkItemView work, FieldView field, JsonElement meeting)
+    {
+        var said = field.Id == work.EventDate ? MeetingFields.MeetingDate : Same.Contains(field.Id) ? field.Id : null;
+        return said is not null && meeting.ValueKind == JsonValueKind.Object && meeting.TryGetProperty(said, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
+    }
+
+    /// <summary>Papers that the usual way on needs, and that nobody has checked.</summary>
+    private static DossierLineView[] Lacking(WorkItemView work) =>
+        work.FindsOutcome || work.Outcomes is not [var first, ..] ? [] : [.. work.Dossier.Where(line => line.State != DossierState.Checked && first.DossierNeeded.Contains(line.Code))];
+
+    /// <summary>There is one usual way on, which needs neither a choice nor a reason.</summary>
+    private static bool IsStraight(WorkItemView work) => work.FindsOutcome
+        || work.Outcomes is [var first, ..] && (work.Outcomes.Count == 1 || !work.Decides) && !first.CommentRequired && first.ReturnsTo.Count == 0;
+}

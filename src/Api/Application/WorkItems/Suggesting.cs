@@ -1,0 +1,131 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Timers;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Rules;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Application.WorkItems;
+
+/// <summary>
+/// Every morning: finds the cases that a procedure suggests and nobody has opened, for every organisation or member of the register. What is noted of members is read a
+/// block at a time; nobody is looked at on days on which nothing can be due, or while nothing has been noted since the last morning.
+/// </summary>
+internal sealed class Suggesting(IStore store, SuggestionStore suggestions, ReferenceDataCache registers, DueWorkStore members, OpeningStore reads, SettingStore settings, ILogger<Suggesting> log)
+{
+    private const int Block = 500;
+
+    private static readonly Statement ReadNoted = new(
+        """
+        select r.person, r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.kind = $1 and r.person >= $2 and r.person <= $3 and (r.state is null or r.state = 'under-review')
+        and not exists (select 1 from records n where n.person = r.person and n.kind = r.kind and n.replaces = r.id) order by r.person, r.valid_from, r.id
+        """, Str, Int, Int);
+
+    private static readonly Statement ReadLast = new("select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)");
+    // every meeting notes who was not there
+    private static readonly Statement ReadLastBesideAbsences = new($"select (select coalesce(max(id), 0) from records where kind <> '{RecordKinds.Absence}'), (select coalesce(max(id), 0) from member_rows)");
+
+    // while nothing is noted of anybody, what was found on the last morning is so today; once a month all are looked at again
+    private readonly ConcurrentDictionary<string, (string State, DateOnly Day, int Count)> mornings = [];
+
+    /// <returns>how many there are now</returns>
+    public async Task<int> RunAsync(Definition definition, Instant now, CancellationToken cancel = default)
+    {
+        try
+        {
+            var register = await registers.RefreshAsync(cancel);
+            var periods = Openings.PeriodsToSuggest(definition, register.Facts(), now);
+            var state = "";
+            await store.ReadAsync(cancel, new Query((LookedAt(definition).Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal)) ? ReadLast : ReadLastBesideAbsences).With(), row => state = $"{definition.VersionId} {register.Version} {row.Long(0)} {row.Long(1)} {now.Day:yyyy-MM} {periods}"));
+            var isSame = mornings.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
+            if (isSame) await suggestions.KeepAsync(definition.Id, before.Day, now.Day, cancel);
+            var count = isSame ? before.Count : periods is "" ? 0 : await FindAsync(definition, register, now, cancel);
+            mornings[definition.Id] = (state, now.Day, count);
+            await suggestions.DropOldAsync(definition.Id, now.Day, cancel);
+            return count;
+        }
+        catch (RuleFaultException fault)
+        {
+            log.LogError(fault, "Nothing was suggested for {Procedure}.", definition.Id);
+            return 0;
+        }
+    }
+
+    private async Task<int> FindAsync(Definition definition, ReferenceData register, Instant now, CancellationToken cancel)
+    {
+        var (count, suggested) = (0, definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray());
+        var loader = new FactLoader(queries => store.ReadAsync(cancel, queries), now);
+        var places = suggested.Any(opening => opening.OfOrganisations) ? await reads.NotedAsync(register.Directory, cancel) : [];
+        if (suggested.Any(opening => opening.OfOrganisations))
+            count += await KeepAsync([.. register.Directory.All.Where(one => one.Exists(now.Day)).Select(one => (new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id))], places);
+        string?[] states = [.. suggested.Where(opening => !opening.OfOrganisations).Select(opening => DailyOpenings.StateAskedBy(opening.Scope)).Distinct()];
+        foreach (var state in states.Contains(null) ? [null] : states)
+        {
+            var block = new List<MemberRecord>(Block);
+            await foreach (var record in members.MembersAsync(state, now.Day, cancel))
+            {
+                block.Add(record);
+                if (block.Count < Block) continue;
+                count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
+                block.Clear();
+            }
+            if (block.Count > 0) count += await KeepAsync(Subjects(block), await NotedAsync(definition, block, now, cancel));
+        }
+        return count;
+
+        async Task<int> KeepAsync(IReadOnlyCollection<(Subject Subject, OrganisationId Place)> subjects, Dictionary<FactKey, object?> noted)
+        {
+            var found = new List<FoundSuggestion>();
+            var facts = register.Facts();
+            foreach (var (key, value) in noted) facts.Add(key, value);
+            foreach (var (subject, place) in subjects)
+                foreach (var suggestion in await SuggestedAsync(facts, subject, place))
+                    found.Add(new(StepRows.SubjectKey(subject, suggestion.Occasion, settings.SubjectKey), subject.Person, place, PostOf(suggestion, register.Directory, now.Day)));
+            if (found.Count > 0) await suggestions.PutAsync(definition.Id, found.DistinctBy(one => Convert.ToHexString(one.Key)), now.Day, cancel);
+            return found.Count;
+        }
+
+        async Task<ImmutableArray<Suggestion>> SuggestedAsync(Facts facts, Subject subject, OrganisationId place)
+        {
+            while (true)
+            {
+                var due = Openings.Suggested(definition, facts, subject, place, now, DateOnly.MinValue);
+                if (due.Needs.IsEmpty) return due.Suggestions;
+                await loader.AddAsync(facts, due.Needs);
+            }
+        }
+    }
+
+    private static IReadOnlyCollection<(Subject, OrganisationId)> Subjects(IEnumerable<MemberRecord> block) => [.. block.Select(record => (SubjectValues.Of(record), record.Cell))];
+
+    /// <summary>Where nobody holds the post, whoever stands in for it is told.</summary>
+    private static Suggestion PostOf(Suggestion suggestion, OrganisationDirectory directory, DateOnly today) =>
+        directory.Holders(suggestion.Role, suggestion.At, today) is [{ How: not Holder.AsSubstitute } holder, ..] ? suggestion with { Role = holder.Role, At = holder.Organisation } : suggestion;
+
+    private static HashSet<string> LookedAt(Definition definition) =>
+        [.. definition.Start.Openings.SelectMany(opening => opening.Scope.References).Concat(definition.Terms.Values.SelectMany(term => term.References)).Select(reference => reference.Name)];
+
+    /// <summary>What the procedure looks at of these members' records; who has none has none.</summary>
+    private async Task<Dictionary<FactKey, object?>> NotedAsync(Definition definition, List<MemberRecord> block, Instant now, CancellationToken cancel)
+    {
+        var looked = LookedAt(definition);
+        var noted = new Dictionary<FactKey, object?>();
+        foreach (var record in block) noted[new MemberFact(record.Id, now.Day)] = record;
+        foreach (var kind in RecordKinds.All.Select(kind => kind.Id).Where(kind => looked.Any(path => path == $"records.{kind}" || path.StartsWith($"records.{kind}.", StringComparison.Ordinal))))
+        {
+            var rows = block.ToDictionary(record => record.Id, _ => new List<RegisterRecord>());
+            await store.ReadAsync(cancel, new Query(ReadNoted.With(kind, block.Min(record => record.Id.Value), block.Max(record => record.Id.Value)), row =>
+                rows.GetValueOrDefault(row.Person(0))?.Add(new(row.Long(1), kind, row.Day(2), row.DayOrNull(3), JsonElement.Parse(row.Text(4)), row.TextOrNull(5)))));
+            foreach (var (person, records) in rows) noted[new RecordsFact(kind, person, null)] = records.ToImmutableArray();
+        }
+        return noted;
+    }
+}

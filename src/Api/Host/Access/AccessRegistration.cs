@@ -1,0 +1,103 @@
+using System.Security.Claims;
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.Authorization;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Access;
+
+/// <summary>Signing in: a cookie for pages, a bearer token for the API, an identity provider when the configuration names one.</summary>
+internal static class AccessRegistration
+{
+    private const string ByAddress = "by-address";
+    private const string TokenKeyName = "Access:TokenKey";
+    private const string SessionCookie = "session";
+
+    public static IServiceCollection AddAccess(this IServiceCollection services, IConfiguration configuration)
+    {
+        CheckTokenKey(configuration[TokenKeyName]);
+        services.AddHttpContextAccessor();
+        services.AddScoped<CurrentViewer>();
+        services.AddAllowances();
+        services.AddSingleton<Guesses>();
+        services.AddSingleton<KnownBrowsers>();
+        services.AddSingleton(provider => new SignIns(provider.GetRequiredService<AccountStore>(), provider.GetRequiredService<Guesses>(), provider.GetRequiredService<KnownBrowsers>(), TimeProvider.System));
+        services.AddSingleton<IAuthorizationHandler, KnownViewerHandler>();
+        services.AddSingleton<IAuthorizationMiddlewareResultHandler, SessionAnswers>();
+        services.AddUsers(configuration);
+        services.AddAuthorization(Policies.Add);
+        services.AddAntiforgery(options =>
+        {
+            options.Cookie.Name = "form";
+            // with Strict a page that is opened from a mail would get a new one, and the forms of every other tab would be old
+            options.Cookie.SameSite = SameSiteMode.Lax;
+            options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+        });
+        services.AddAuthentication(options =>
+            {
+                options.DefaultScheme = ByAddress;
+                options.DefaultSignInScheme = CookieAuthenticationDefaults.AuthenticationScheme;
+            })
+            // A browser that is signed in reads the API with its cookie; what changes something then needs the token of our own page too (CookieCalls).
+            .AddPolicyScheme(ByAddress, null, options => options.ForwardDefaultSelector = http =>
+                http.IsCall() && (http.Request.Headers.Authorization.Count > 0 || !http.Request.Cookies.ContainsKey(SessionCookie)) ? BearerRegistration.Scheme : CookieAuthenticationDefaults.AuthenticationScheme)
+            .AddCookie(options =>
+            {
+                options.Cookie.Name = SessionCookie;
+                options.Cookie.HttpOnly = true;
+                options.Cookie.SameSite = SameSiteMode.Lax;
+                options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+                options.ExpireTimeSpan = AccessTokens.Lifetime;
+                options.SlidingExpiration = true;
+                options.LoginPath = "/sign-in";
+                options.AccessDeniedPath = "/no-right";
+                options.ReturnUrlParameter = "to";
+                // A page is led to the sign-in, a call is told so.
+                options.Events.OnRedirectToLogin = context => Answer(context, StatusCodes.Status401Unauthorized);
+                options.Events.OnRedirectToAccessDenied = context => Answer(context, StatusCodes.Status403Forbidden);
+            })
+            .AddProceduresBearer(TokenKey)
+            .AddProceduresOpenIdConnect(configuration);
+        return services;
+    }
+
+    /// <summary>
+    /// The sign-in page knows nobody, whoever has signed in in another tab meanwhile: its form was made for nobody, and is taken as such. Who types a name and
+    /// a password there means them.
+    /// </summary>
+    public static void UseOpenSignIn(this WebApplication app) => app.Use((http, next) =>
+    {
+        if (http.Request.Path.Value is "/sign-in" or "/sign-in/link") http.User = new ClaimsPrincipal(new ClaimsIdentity());
+        return next(http);
+    });
+
+    private static Task Answer(RedirectContext<CookieAuthenticationOptions> context, int status)
+    {
+        if (context.HttpContext.IsCall()) context.Response.StatusCode = status;
+        else context.Response.Redirect(status == StatusCodes.Status401Unauthorized && HttpMethods.IsPost(context.Request.Method) ? OldForms.SignInOf(context.HttpContext) : context.RedirectUri);
+        return Task.CompletedTask;
+    }
+
+    private static void CheckTokenKey(string? configured)
+    {
+        if (string.IsNullOrEmpty(configured) || Encoding.UTF8.GetByteCount(configured) >= AccessTokenKey.LeastOctets) return;
+        throw new ConfigurationFaultException($"{TokenKeyName} phải dài ít nhất {AccessTokenKey.LeastOctets} ký tự; để trống thì hệ thống tự tạo.", $"{TokenKeyName} must have at least {AccessTokenKey.LeastOctets} characters; without it the installation makes one.");
+    }
+
+    /// <summary>One key for every node of the installation, made once and kept in the store; a configured one goes before it.</summary>
+    private static AccessTokenKey TokenKey(IServiceProvider provider)
+    {
+        if (provider.GetRequiredService<IConfiguration>()[TokenKeyName] is { Length: > 0 } configured) return new AccessTokenKey(Encoding.UTF8.GetBytes(configured));
+        var settings = provider.GetRequiredService<SettingStore>();
+        // asked for once, when the first token is issued or checked; there is no caller to await
+        var key = Task.Run(() => settings.GetOrAddAsync(SignInKeys.TokenKeySetting, () => Convert.ToBase64String(RandomNumberGenerator.GetBytes(AccessTokenKey.LeastOctets)))).GetAwaiter().GetResult();
+        return new AccessTokenKey(Convert.FromBase64String(key));
+    }
+}

@@ -1,0 +1,91 @@
+using System.Globalization;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>A way that a case takes at a step instead of the straight one, the first time that it comes there.</summary>
+internal sealed record DemoTurn(string Step, string Outcome, string Reason);
+
+/// <summary>
+/// An admission that a lived-in demo begins with. Working days are counted back from the demo's first day, so that the same work is late, due or new whenever
+/// it starts.
+/// </summary>
+/// <param name="Number">of the applicant: "Người xin vào Đảng 021"</param>
+/// <param name="Opened">how many working days before</param>
+/// <param name="Waits">the step at which it stands on the first day; null: it has come to its end</param>
+/// <param name="Since">since how many working days it waits there</param>
+internal sealed record DemoCase(int Number, OrganisationId Cell, int Opened, string? Waits = null, int Since = 0, DemoTurn? Turn = null)
+{
+    /// <summary>Chi bộ thôn 5. Its secretary is away on the first day.</summary>
+    public static readonly OrganisationId SisterCell = new(8);
+
+    public string Applicant => $"Người xin vào Đảng {Number.ToString("000", CultureInfo.InvariantCulture)}";
+
+    /// <summary>Between twenty and thirty-four years old.</summary>
+    public DateOnly BornBefore(DateOnly firstDay) => firstDay.AddYears(-20).AddDays(-DemoTree.Mixed(Number) % 5_000);
+
+    /// <summary>Whether this is where the case is left on the first day.</summary>
+    public bool WaitsAt(string step, CaseState @case) => step == Waits && (Turn is null || @case.Visits.ContainsKey(Turn.Step));
+
+    /// <summary>Whether a step leads to where the case is to wait: it is not done before the waiting begins.</summary>
+    public bool LeadsThere(string step, CaseState @case, Definition definition)
+    {
+        if (Waits is null) return false;
+        if (Turn is not null) return step == Turn.Step && !@case.Visits.ContainsKey(step);
+        var (seen, back) = (new HashSet<string>(), new Stack<string>([Waits]));
+        while (back.TryPop(out var to))
+            foreach (var from in definition.Lines.Where(line => line.To == to).Select(line => line.From))
+                if (from == step) return true;
+                else if (definition[from] is not HumanStep && seen.Add(from)) back.Push(from);
+        return false;
+    }
+
+    private static readonly DemoTurn OldCertificate = new("dossier-appraisal", "supplement", "Giấy chứng nhận lớp nhận thức về Đảng đã quá hạn. Đề nghị nộp giấy mới.");
+    private static readonly DemoTurn NoSponsor = new("sponsor-statements", "nobody", "Chưa có đảng viên nhận giới thiệu. Chi bộ tiếp tục giúp đỡ, bồi dưỡng.");
+    private static readonly DemoTurn WriteAgain = new("application", "return", "Đơn chưa ghi ngày tháng. Đề nghị viết lại.");
+    private static readonly DemoTurn CertifyAgain = new("certify-cv", "return", "Lý lịch chưa ghi rõ nơi công tác trước năm 2020.");
+
+    /// <summary>The first cell's cases first; every post from the cell to the commune has something to do, some of it late.</summary>
+    public static IReadOnlyList<DemoCase> All { get; } =
+    [
+        new(21, DemoProvince.MainCell, 51),
+        new(22, DemoProvince.MainCell, 52, "ceremony", 12),
+        new(23, DemoProvince.MainCell, 31, "decision-vote", 4),
+        new(24, DemoProvince.MainCell, 30, "supplement", 3, OldCertificate),
+        new(25, DemoProvince.MainCell, 20, "certify-cv", 10),
+        new(26, DemoProvince.MainCell, 23, "cell-comment", 13),
+        new(27, DemoProvince.MainCell, 11, "sponsor-statements", 5),
+        new(28, DemoProvince.MainCell, 9, "application", 1, WriteAgain),
+        new(29, DemoProvince.MainCell, 45, Turn: NoSponsor),
+        new(30, SisterCell, 50),
+        new(31, SisterCell, 35, "decision", 2),
+        new(32, SisterCell, 17, "cell-vote", 4),
+        new(33, SisterCell, 26, "verification-results", 20),
+        new(34, SisterCell, 9, "cv", 6),
+        new(35, DemoProvince.AbsentSecretaryCell, 42, "dossier-appraisal", 13),
+        new(36, DemoProvince.AbsentSecretaryCell, 13, "verification-letters", 3),
+        new(37, DemoProvince.OneAccountCell, 27, "grassroots-check", 3),
+        new(38, DemoProvince.OneAccountCell, 13, "plan-verification", 9),
+        new(39, DemoProvince.SectionalCell, 21, "sectional-appraisal", 7),
+        new(40, DemoProvince.SectionalCell, 37, "grassroots-vote", 5),
+        new(41, new(12), 25, "verification-results", 2, CertifyAgain),
+        new(42, new(13), 50),
+        new(43, new(13), 42, "submit-to-body", 2),
+        new(44, DemoProvince.DelegatedCell, 52),
+        new(45, DemoProvince.DelegatedCell, 38, "opinions", 30),
+        new(46, DemoProvince.GrassrootsCell, 50),
+        new(47, DemoProvince.GrassrootsCell, 23, "dossier-appraisal", 4),
+        new(48, new(18), 39, "decision", 9),
+        new(49, new(19), 27, "decision-vote", 3),
+        new(50, new(20), 32, "decision-vote", 9),
+        new(51, new(21), 37, "decision-received", 3),
+        new(52, new(22), 26, "cell-resolution", 2),
+        new(53, new(23), 36, Turn: NoSponsor),
+        new(54, new(24), 1, "open-dossier"),
+        new(55, new(25), 49, "dossier-appraisal", 24),
+        new(56, new(22), 42, "submit-to-body", 7),
+    ];
+}

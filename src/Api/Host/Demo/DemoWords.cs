@@ -1,0 +1,45 @@
+using Procedures.Definitions;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Host.Demo;
+
+/// <summary>What people of the demo write where a drawing has no example: a decision is shown what others said, and that should read like an office.</summary>
+internal static class DemoWords
+{
+    private static readonly string[] Workplaces = ["Trường Tiểu học Mẫu 01", "Trạm Y tế xã Mẫu 01", "Hợp tác xã Chè Mẫu 01", "Ủy ban nhân dân xã Mẫu 01"];
+
+    private static readonly string[] Topics = ["Chuyển đổi số trong sinh hoạt chi bộ", "Giữ gìn vệ sinh, cảnh quan thôn xóm", "Giúp hộ khó khăn phát triển kinh tế", "Nêu gương của người đứng đầu"];
+
+    private static readonly string[] Conclusions =
+    [
+        "Chi bộ thống nhất các nhiệm vụ đã bàn; đảng viên được phân công báo cáo kết quả tại kỳ họp sau.",
+        "Chi bộ tập trung vận động nhân dân làm đường thôn; chi ủy kiểm tra hằng tuần.",
+        "Chi bộ biểu dương các đồng chí hoàn thành tốt việc được giao; nhắc việc còn chậm.",
+    ];
+
+    private static readonly string[] Comments =
+    [
+        "Phẩm chất tốt, hăng hái với việc của thôn, được bà con tín nhiệm.",
+        "Làm việc có trách nhiệm, chấp hành tốt chủ trương của Đảng; cần mạnh dạn hơn khi phát biểu.",
+        "Gương mẫu, đoàn kết, hoàn thành tốt nhiệm vụ được giao.",
+    ];
+
+    /// <summary>Null where the example will do.</summary>
+    public static string? Of(Field field, CaseState @case) => field.Type is not (FieldType.Text or FieldType.LongText) ? null : field.Id switch
+    {
+        "residence" => $"Thôn {1 + (DemoTree.Mixed(@case.Organisation.Value) % 14)}, xã Mẫu 01",
+        "workplace" => One(Workplaces, @case),
+        "place" => "Nhà văn hóa thôn",
+        "certificateNo" => $"{10 + (DemoTree.Mixed(@case.Subject.Name[^1]) % 80)}/GCN",
+        "topic" => One(Topics, @case),
+        "conclusion" when @case.Subject.Kind == Subject.OrganisationKind => One(Conclusions, @case),
+        "conclusion" => "Lý lịch rõ ràng; các nơi thẩm tra đều xác nhận đúng như đã khai.",
+        "cellComment" or "comment" => One(Comments, @case),
+        "report" => "Hồ sơ đủ, đúng trình tự; đề nghị xét kết nạp.",
+        "direction" => "Chi bộ tiếp tục giúp đỡ, họp xét lại khi đủ điều kiện.",
+        _ => null,
+    };
+
+    private static string One(string[] words, CaseState @case) => words[DemoTree.Mixed(@case.Subject.Name.Sum(letter => letter)) % words.Length];
+}

@@ -1,0 +1,119 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Api.Application.Designing;
+using Procedures.Steps;
+
+namespace Procedures.Api.Host.Elsa;
+
+/// <summary>The step kinds as Elsa describes activities; computed once from <see cref="StepKinds.All"/>. Studio asks for them after every saving, so they carry an ETag.</summary>
+internal static class Descriptors
+{
+    public const string Flowchart = "Elsa.Flowchart", NotFound = "Elsa.NotFoundActivity";
+
+    public static byte[] Activities { get; } = Write();
+    public static string ETag { get; } = $"\"{Convert.ToHexStringLower(SHA256.HashData(Activities))[..16]}\"";
+
+    private static byte[] Write()
+    {
+        JsonObject[] all = [.. StepKinds.All.Select(Of), Bare(Flowchart, "Sơ đồ", isContainer: true), Bare(NotFound, "Loại bước không có", isContainer: false)];
+        return Encoding.UTF8.GetBytes(DefinitionAnswers.Compact(new JsonObject { ["items"] = new JsonArray([.. all]), ["count"] = all.Length }));
+    }
+
+    private static JsonObject Of(StepKind kind)
+    {
+        var descriptor = Bare(kind.TypeName, kind.Name.Vi, isContainer: false);
+        descriptor["category"] = kind.Category;
+        descriptor["description"] = kind.Description.Vi;
+        descriptor["isBrowsable"] = true;
+        descriptor["isStart"] = kind.IsStart;
+        descriptor["isTerminal"] = kind.IsTerminal;
+        descriptor["ports"] = new JsonArray([.. kind.Outcomes.Select(outcome => PortOf(outcome.Id, outcome.Label)), .. kind.Ports.Select(port => PortOf(port.Id, port.Label))]);
+        descriptor["inputs"] = new JsonArray([.. kind.Inputs.Select((input, order) => InputOf(input, order, kind)), .. kind.DrawsOutcomes ? [PortLists.Descriptor()] : Array.Empty<JsonObject>()]);
+        if (kind.DrawsOutcomes) descriptor["constructionProperties"] = new JsonObject { [PortLists.Name] = PortLists.Of(kind, null) };
+        descriptor["customProperties"] = new JsonObject
+        {
+            ["procedures"] = new JsonObject
+            {
+                ["en"] = new JsonObject { ["displayName"] = kind.Name.En, ["description"] = kind.Description.En },
+                ["icon"] = kind.Icon,
+                ["isHuman"] = kind.IsHuman,
+                ["drawsOutcomes"] = kind.DrawsOutcomes,
+                ["outcomes"] = new JsonArray([.. kind.Outcomes.Select(OutcomeOf)]),
+                ["ports"] = new JsonArray([.. kind.Ports.Select(port => Named(port.Id, port.Label))]),
+            },
+        };
+        var ours = descriptor["customProperties"]!["procedures"]!.AsObject();
+        if (!kind.Paths.IsEmpty) ours["paths"] = new JsonArray([.. kind.Paths.Select(PathOf)]);
+        if (kind.Fresh is { } fresh) ours["fresh"] = JsonNode.Parse(fresh);
+        if (kind.Unattended is { } alone) ours["unattended"] = Both(alone);
+        return descriptor;
+    }
+
+    private static JsonObject Bare(string typeName, string name, bool isContainer) => new()
+    {
+        ["typeName"] = typeName, ["namespace"] = typeName[..typeName.LastIndexOf('.')], ["name"] = typeName[(typeName.LastIndexOf('.') + 1)..], ["version"] = 1,
+        ["category"] = StepKind.FlowCategory, ["displayName"] = name, ["description"] = "", ["kind"] = "Action", ["runAsynchronously"] = false, ["isContainer"] = isContainer,
+        ["isBrowsable"] = false, ["isStart"] = false, ["isTerminal"] = false, ["customProperties"] = new JsonObject(), ["constructionProperties"] = new JsonObject(),
+        ["ports"] = new JsonArray(), ["inputs"] = new JsonArray(), ["outputs"] = new JsonArray(),
+    };
+
+    private static JsonObject PortOf(string id, Text label) => new() { ["name"] = id, ["displayName"] = label.Vi, ["type"] = "Flow", ["isBrowsable"] = true };
+
+    private static JsonObject InputOf(StepInput input, int order, StepKind kind)
+    {
+        var specifications = new JsonObject { ["procedures"] = EditorOf(input, input.Property, kind) };
+        if (input.UiHint == "dropdown")
+            specifications["dropdown"] = new JsonObject
+            {
+                ["selectList"] = new JsonObject { ["items"] = new JsonArray([.. input.Options.Select(option => new JsonObject { ["text"] = option.Label.Vi, ["value"] = option.Id })]), ["isFlagsEnum"] = false },
+                ["providerName"] = null,
+            };
+        return new()
+        {
+            ["name"] = input.Name, ["typeName"] = input.TypeName, ["displayName"] = input.Label.Vi, ["description"] = input.Description.Vi, ["order"] = order, ["isWrapped"] = input.IsWrapped,
+            ["isBrowsable"] = true, ["isSerializable"] = true, ["isSynthetic"] = true, ["isReadOnly"] = false, ["isSensitive"] = false, ["uiHint"] = input.UiHint, ["category"] = null,
+            ["defaultValue"] = input.DefaultValue, ["defaultSyntax"] = input.Syntax, ["storageDriverType"] = null, ["uiSpecifications"] = specifications,
+        };
+    }
+
+    private static JsonObject PathOf(RecordPath path)
+    {
+        var told = new JsonObject { ["path"] = path.Path, ["type"] = path.Type, ["label"] = Both(path.Label) };
+        if (path.EachOf is { } list) told["eachOf"] = list;
+        if (!path.Columns.IsEmpty) told["columns"] = new JsonArray([.. path.Columns.Select(PathOf)]);
+        return told;
+    }
+
+    /// <summary>How our own designer edits it; of lists and objects also their properties.</summary>
+    /// <param name="path">the properties that lead to it: "milestones.due"</param>
+    private static JsonObject EditorOf(StepInput input, string path, StepKind kind)
+    {
+        var editor = new JsonObject
+        {
+            ["editor"] = JsonNamingPolicy.CamelCase.ConvertName(input.Editor.ToString()), ["label"] = Both(input.Label), ["help"] = Both(input.Description),
+            ["options"] = new JsonArray([.. input.Options.Select(option => Named(option.Id, option.Label))]),
+        };
+        if (input.Known is { } known) editor["known"] = known;
+        if (input.IsNamed) editor["isNamed"] = true;
+        if (kind.Asks.TryGetValue(path, out var asked)) editor["asks"] = JsonNamingPolicy.CamelCase.ConvertName(asked.ToString());
+        if (!input.Fields.IsEmpty) editor["fields"] = new JsonArray([.. input.Fields.Select(field => { var inner = EditorOf(field, $"{path}.{field.Property}", kind); inner["property"] = field.Property; return inner; })]);
+        return editor;
+    }
+
+    private static JsonObject OutcomeOf(Outcome outcome)
+    {
+        var named = Named(outcome.Id, outcome.Label);
+        if (outcome.ReturnsToItself) named["returnsToItself"] = true;
+        if (outcome.GoesBack) named["goesBack"] = true;
+        if (outcome.CommentRequired) named["commentRequired"] = true;
+        if (outcome.Supplement) named["supplement"] = true;
+        if (outcome.Optional) named["optional"] = true;
+        return named;
+    }
+
+    private static JsonObject Named(string id, Text label) => new() { ["id"] = id, ["label"] = Both(label) };
+
+    private static JsonObject Both(Text text) => new() { ["vi"] = text.Vi, ["en"] = text.En };
+}

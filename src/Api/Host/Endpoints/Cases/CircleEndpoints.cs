@@ -1,0 +1,30 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Cases;
+
+/// <summary>The circle of a case over HTTP.</summary>
+internal static class CircleEndpoints
+{
+    public sealed record AskRequest(string? Reason);
+
+    public static void MapCircle(this RouteGroupBuilder cases)
+    {
+        cases.MapGet("{id}/circle", One);
+        cases.MapPost("{id}/circle", Ask);
+    }
+
+    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> One(string id, string? cursor, Asking asking, CircleQueries circles, HttpContext http) =>
+        CaseEndpoints.Id(id) is { } @case && await circles.FindAsync(asking.Viewer, @case, cursor, asking.Language) is { } circle ? TypedResults.Ok(circle) : Problems.Of(Refusal.NoSuchCase, http);
+
+    private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> Ask(string id, AskRequest request, Asking asking, CircleQueries circles, HttpContext http)
+    {
+        if (CaseEndpoints.Id(id) is not { } @case) return Problems.Of(Refusal.NoSuchCase, http);
+        if ((await circles.AskAsync(asking.Viewer, @case, request.Reason, http.IdempotencyOf(asking.Viewer))).Refusal is { } refusal) return Problems.Of(refusal, http);
+        return await circles.FindAsync(asking.Viewer, @case, null, asking.Language) is { } circle ? TypedResults.Ok(circle) : Problems.Of(Refusal.NoSuchCase, http);
+    }
+}

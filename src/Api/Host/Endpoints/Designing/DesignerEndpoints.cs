@@ -1,0 +1,43 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Designing;
+
+/// <param name="Reason">why nobody is to begin by it any more</param>
+internal sealed record StopRequest(string? Reason = null);
+
+/// <summary>What the web designer asks for beside Elsa's API; for administrators.</summary>
+internal static class DesignerEndpoints
+{
+    public static IServiceCollection AddDesigner(this IServiceCollection services) => services.AddSingleton<PublishingWork>().AddSingleton<Patterns>();
+
+    public static void MapDesigner(this IEndpointRouteBuilder routes)
+    {
+        var designer = routes.MapGroup("/api/designer").RequireAuthorization(Policies.Administrator).WithTags("Designer");
+        designer.MapGet("vocabulary", Words);
+        designer.MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)));
+        designer.MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), http));
+        designer.MapPost("procedures/{id}/use-again", async (string id, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), http));
+        designer.MapEditing();
+        designer.MapPublishing();
+    }
+
+    private static Results<NoContent, ProblemHttpResult> Answer(Refusal? refusal, HttpContext http) => refusal is null ? TypedResults.NoContent() : Problems.Of(refusal, http);
+
+    private static IResult Words(ReferenceDataCache register, CaseClock clock, HttpContext http)
+    {
+        var (bytes, tag) = Vocabulary.Of(register.Current.Directory.Known, register.Current.Rules, register.Current.Competence, register.Current.Definitions.Drawn, TemplateTrials.Named(register.Current, clock.Today), clock.Today).Write();
+        if (http.Request.Headers.IfNoneMatch.ToString() == tag) return TypedResults.StatusCode(StatusCodes.Status304NotModified);
+        http.Response.Headers.ETag = tag;
+        http.Response.Headers.CacheControl = "private, no-cache";
+        return TypedResults.Bytes(bytes, "application/json; charset=utf-8");
+    }
+}

@@ -1,0 +1,51 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Portal.Shared.Lists;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Exports;
+
+/// <summary>Every list as a workbook. Asked for by post: names of people stand in no address, and each list that is taken is noted.</summary>
+internal static class ListEndpoints
+{
+    /// <param name="Filter">by the names that the address of the list's page has: {"procedure": "admission", "state": "running"}; words searched for as "q"</param>
+    /// <param name="Purpose">what a list of many people is for</param>
+    public sealed record TakeListRequest(Dictionary<string, JsonElement>? Filter = null, string? Purpose = null);
+
+    public static void MapLists(this IEndpointRouteBuilder routes)
+    {
+        routes.MapPost("/api/lists/{list}/excel", OfApi).RequireAuthorization(Policies.SignedIn).WithTags("Lists");
+        routes.MapPost("/lists/{list}/excel/file", OfPage).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+    }
+
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> OfApi(string list, TakeListRequest request, Asking asking, TakenLists lists, HttpContext http) =>
+        AnswerAsync(list, new(request.Filter?.Select(one => KeyValuePair.Create(one.Key, one.Value.ValueKind == JsonValueKind.Null ? null : (string?)one.Value.ToString())) ?? []), request.Purpose, asking, lists, http);
+
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> AnswerAsync(string list, ListFilter filter, string? purpose, Asking asking, TakenLists lists, HttpContext http)
+    {
+        var (file, refusal) = await MakeAsync(list, filter, purpose, asking, lists, http);
+        return file is not null ? file : Problems.Of(refusal!, http);
+    }
+
+    /// <summary>The filter stands in the address, as on the list's own page; what is missing is asked for on a page between.</summary>
+    private static async Task<IResult> OfPage(string list, [FromForm] string? purpose, Asking asking, TakenLists lists, SealedWords words, HttpContext http)
+    {
+        var (file, refusal) = await MakeAsync(list, http.Request.Query.FilterOf(words), purpose, asking, lists, http);
+        if (file is not null) return file;
+        if (refusal == Problems.NotFound) return TypedResults.NotFound();
+        // whoever has not been asked yet has done nothing wrong
+        var wrong = refusal == TakenLists.PurposeMissing && purpose is null ? null : refusal!.Code;
+        return TypedResults.LocalRedirect(Addresses.With($"/lists/{Uri.EscapeDataString(list)}/excel", [.. http.Request.Query.Where(one => one.Key != ListAddresses.Wrong).Select(one => (one.Key, (string?)one.Value.ToString())), (ListAddresses.Wrong, wrong)]));
+    }
+
+    private static Task<(FileStreamHttpResult? File, Refusal? Refusal)> MakeAsync(string list, ListFilter filter, string? purpose, Asking asking, TakenLists lists, HttpContext http)
+    {
+        http.Response.Headers.CacheControl = "private, no-store";
+        return SheetAnswers.DownloadAsync(to => lists.WriteAsync(asking.Viewer, list, filter, purpose, asking.Language, to, http.RequestAborted));
+    }
+}

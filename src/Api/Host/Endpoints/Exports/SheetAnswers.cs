@@ -1,0 +1,27 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Exports;
+
+/// <summary>Workbooks as answers of the host.</summary>
+internal static class SheetAnswers
+{
+    /// <summary>Written to a file of its own first, which goes with the answer: a workbook is complete only at its end, and a large one does not belong into memory.</summary>
+    /// <param name="write">gives the file's name, or why there is none</param>
+    public static async Task<(FileStreamHttpResult? File, Refusal? Refusal)> DownloadAsync(Func<Stream, Task<(string? Name, Refusal? Refusal)>> write)
+    {
+        var file = new FileStream(Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()), FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None, 65_536, FileOptions.DeleteOnClose);
+        var (name, refusal) = ((string?)null, (Refusal?)null);
+        try
+        {
+            (name, refusal) = await write(file);
+            file.Position = 0;
+            return name is null ? (null, refusal) : (TypedResults.File(file, SheetWriter.ContentType, name), null);
+        }
+        finally
+        {
+            if (name is null) await file.DisposeAsync();
+        }
+    }
+}

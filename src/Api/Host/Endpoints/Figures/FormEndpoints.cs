@@ -1,0 +1,88 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.AspNetCore.Mvc;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Figures.Locks;
+using Procedures.Api.Host.Endpoints.Exports;
+using Procedures.Api.Host.Endpoints.Papers;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Figures;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Figures;
+
+namespace Procedures.Api.Host.Endpoints.Figures;
+
+/// <summary>The forms of the level above over HTTP. Everybody may ask; shown is his own organisation and below.</summary>
+internal static class FormEndpoints
+{
+    public static IServiceCollection AddForms(this IServiceCollection services) => services
+        .AddSingleton<FormFactStore>().AddSingleton<FigureLockStore>().AddSingleton<FormReports>().AddSingleton<LockCommands>().AddSingleton<DueLocks>().AddSingleton<HalfYearPapers>()
+        .AddSingleton(it => new FormQueries(it.GetRequiredService<FormReports>(), it.GetRequiredService<FigureLockStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<Views>()))
+        .AddSingleton(it => new FormFiles(it.GetRequiredService<FormQueries>(), it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>()));
+
+    public static void MapForms(this IEndpointRouteBuilder routes)
+    {
+        var forms = routes.MapGroup("/api/figures/forms").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
+        forms.MapGet("", One);
+        forms.MapPost("excel", ExcelOfApi);
+        forms.MapGet("word", Word);
+        forms.MapPost("lock", Lock);
+        forms.MapPost("reopen", Reopen);
+        // whoever takes it is noted: a link that a browser follows by itself takes nothing
+        routes.MapPost("/figures/forms/file", ExcelOfPage).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+        routes.MapGet("/figures/half-year/file", Word).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+    }
+
+    /// <param name="Unit">an organisation; none: one's own</param>
+    /// <param name="Period">2026, 2026-H1, 2026-01-01..2026-11-20</param>
+    /// <param name="ForThoseBelow">also for organisations below that have not locked themselves</param>
+    public sealed record FormLockRequest(int? Unit, string Period, bool ForThoseBelow = false);
+    public sealed record FormFileRequest(int? Unit = null, string? Period = null);
+    public sealed record ReopenRequest(int? Unit, string Period, string? Reason);
+
+    /// <param name="Organisations">how many were locked</param>
+    public sealed record LockAnswer(int Organisations);
+
+    private static async Task<Results<Ok<FormsView>, ProblemHttpResult>> One(int? unit, string? period, Asking asking, FormQueries forms, HttpContext http) =>
+        Asked(unit, period, asking, forms) is var (at, of) && await forms.OfAsync(asking.Viewer, at, of, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfApi(FormFileRequest request, Asking asking, FormQueries forms, FormFiles files, HttpContext http) =>
+        ExcelAsync(request.Unit, request.Period, asking, forms, files, http);
+
+    private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfPage([FromForm] int? unit, [FromForm] string? period, Asking asking, FormQueries forms, FormFiles files, HttpContext http) =>
+        ExcelAsync(unit, period, asking, forms, files, http);
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelAsync(int? unit, string? period, Asking asking, FormQueries forms, FormFiles files, HttpContext http)
+    {
+        if (Asked(unit, period, asking, forms) is not var (at, of)) return Problems.Of(Problems.NotFound, http);
+        http.Response.Headers.CacheControl = "private, no-store";
+        var (file, refusal) = await SheetAnswers.DownloadAsync(to => files.WriteAsync(asking.Viewer, at, of, to, http.RequestAborted));
+        return file is not null ? file : Problems.Of(refusal!, http);
+    }
+
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Word(int? unit, string? period, Asking asking, FormQueries forms, HalfYearPapers papers, HttpContext http) =>
+        Asked(unit, period, asking, forms) is var (at, of) && await papers.PrintAsync(asking.Viewer, at, of, http.RequestAborted) is { } html
+            ? WordAnswers.Download(http, $"Số liệu {of.Name.Vi}", [new(html)]) : Problems.Of(Problems.NotFound, http);
+
+    private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(FormLockRequest request, Asking asking, FormQueries forms, LockCommands acts, HttpContext http)
+    {
+        if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of)) return Problems.Of(Problems.NotFound, http);
+        var (units, refusal) = await acts.LockAsync(asking.Viewer, at, of, request.ForThoseBelow, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
+        return refusal is null ? TypedResults.Ok(new LockAnswer(units)) : Problems.Of(refusal, http);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Reopen(ReopenRequest request, Asking asking, FormQueries forms, LockCommands acts, HttpContext http) =>
+        Asked(request.Unit, request.Period, asking, forms) is not var (at, of) ? Problems.Of(Problems.NotFound, http)
+            : await acts.ReopenAsync(asking.Viewer, at, of, request.Reason, http.IdempotencyOf(asking.Viewer)) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+
+    /// <summary>Whose forms of which period; null where there are none.</summary>
+    private static (OrganisationId Unit, FigurePeriod Period)? Asked(int? unit, string? period, Asking asking, FormQueries forms)
+    {
+        if ((period is null ? FormPeriods.Current(asking.Viewer.Today) : FormPeriods.Parse(period)) is not { } of) return null;
+        return unit is { } given ? (new(given), of) : forms.UnitOf(asking.Viewer, of) is { } own ? (own, of) : null;
+    }
+}

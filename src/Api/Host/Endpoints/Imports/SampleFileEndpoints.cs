@@ -1,0 +1,24 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Host.Endpoints.Exports;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Portal.Access;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Imports;
+
+/// <summary>The files to start from, over HTTP.</summary>
+internal static class SampleFileEndpoints
+{
+    public static void MapSampleFiles(this IEndpointRouteBuilder routes)
+    {
+        var templates = routes.MapGroup("/imports/templates").RequireAuthorization(Policies.SignedIn).WithTags("Imports");
+        templates.MapGet("members", () => Download("mau-danh-sach-dang-vien.xlsx", ListKind.Members));
+        templates.MapGet("organisations", () => Download("mau-danh-sach-to-chuc-dang.xlsx", ListKind.Organisations));
+    }
+
+    private static async Task<FileStreamHttpResult> Download(string name, ListKind kind) => (await SheetAnswers.DownloadAsync(to =>
+    {
+        SampleFiles.Write(to, kind);
+        return Task.FromResult<(string?, Refusal?)>((name, null));
+    })).File!;
+}

@@ -1,0 +1,19 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Meetings;
+using Procedures.Api.Portal.Access;
+
+namespace Procedures.Api.Host.Endpoints.Meetings;
+
+/// <summary>How cells keep their meetings. Everybody may ask; counted is what he may see.</summary>
+internal static class MeetingEndpoints
+{
+    public static IServiceCollection AddMeetings(this IServiceCollection services) => services.AddSingleton<MeetingFigures>().AddSingleton<ITakenList, MeetingList>();
+
+    public static void MapMeetings(this IEndpointRouteBuilder routes) =>
+        routes.MapGroup("/api/meetings").RequireAuthorization(Policies.SignedIn).WithTags("Meetings").MapGet("figures", Figures);
+
+    /// <param name="year">the year of the case clock when it is not given</param>
+    private static async Task<Ok<MeetingFiguresView>> Figures(int? year, int? organisation, Asking asking, MeetingFigures figures, HttpContext http) =>
+        TypedResults.Ok(await figures.OfAsync(asking.Viewer, Math.Clamp(year ?? asking.Viewer.Today.Year, 1, 9998), asking.Language, organisation is { } unit ? new OrganisationId(unit) : null, http.RequestAborted));
+}

@@ -1,0 +1,31 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Host.Endpoints.Cases;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Running;
+
+namespace Procedures.Api.Host.Endpoints.Papers;
+
+/// <summary>Photos and scans on the lines of a case's papers. Files are uploaded first.</summary>
+internal static class ScanEndpoints
+{
+    /// <param name="Files">ids of uploads</param>
+    public sealed record AddScansRequest(IReadOnlyList<string>? Files);
+
+    public sealed record TakeOffRequest(string? File, string? Reason);
+
+    public static void MapScans(this RouteGroupBuilder cases)
+    {
+        cases.MapPost("{id}/scans/{of}", (string id, string of, AddScansRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
+            Done(acts.AddAsync(asking.Viewer, CaseEndpoints.Id(id), of, body.Files ?? [], http.IdempotencyOf(asking.Viewer)), id, asking, http));
+        cases.MapPost("{id}/scans/{of}/take-off", (string id, string of, TakeOffRequest body, Asking asking, ScanCommands acts, HttpContext http) =>
+            Done(acts.TakeOffAsync(asking.Viewer, CaseEndpoints.Id(id), of, body.File ?? "", body.Reason ?? "", http.IdempotencyOf(asking.Viewer)), id, asking, http));
+    }
+
+    private static async Task<Results<Ok<CaseView>, ProblemHttpResult>> Done(Task<ActResult> act, string id, Asking asking, HttpContext http) =>
+        (await act).Refusal is { } refusal ? Problems.Of(refusal, http)
+        : await http.RequestServices.GetRequiredService<CaseQueries>().CaseAsync(asking.Viewer, CaseEndpoints.Id(id)!.Value, asking.Language) is { } after ? TypedResults.Ok(after) : Problems.Of(Refusal.NoSuchCase, http);
+}

@@ -1,0 +1,45 @@
+using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Web;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.OfficeFiles.Word;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Endpoints.Papers;
+
+/// <summary>Papers as answers of the host.</summary>
+internal static partial class WordAnswers
+{
+    /// <summary>The papers that a component of the pages shows, as a file.</summary>
+    public static async Task<FileStreamHttpResult> DownloadAsync<T>(HttpContext http, string title, Dictionary<string, object?> parameters) where T : IComponent
+    {
+        await using var pages = new HtmlRenderer(http.RequestServices, http.RequestServices.GetRequiredService<ILoggerFactory>());
+        var printed = await pages.Dispatcher.InvokeAsync(async () => (await pages.RenderComponentAsync<T>(ParameterView.FromDictionary(parameters))).ToHtmlString());
+        return Download(http, title, WordPaper.On(printed));
+    }
+
+    /// <summary>Written to a file of its own first, which goes with the answer.</summary>
+    /// <param name="title">what the paper is called; the file is called so too, without marks</param>
+    public static FileStreamHttpResult Download(HttpContext http, string title, IReadOnlyList<WordPaper> papers)
+    {
+        http.Response.Headers.CacheControl = "private, no-store";
+        var file = new FileStream(Path.Combine(Path.GetTempPath(), Path.GetRandomFileName()), FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None, 65_536, FileOptions.DeleteOnClose);
+        try
+        {
+            WordFile.Write(file, papers, title);
+            file.Position = 0;
+            return TypedResults.File(file, FileTypes.Docx, $"{NameOf(title)}.docx");
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
+        }
+    }
+
+    private static string NameOf(string title) => NotInNames().Replace(Folded.Of(title), "-").Trim('-') is { Length: > 0 } name ? Spelling.Cut(name, 100) : "van-ban";
+
+    [GeneratedRegex("[^a-z0-9]+", RegexOptions.CultureInvariant)]
+    private static partial Regex NotInNames();
+}

@@ -1,0 +1,77 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Register;
+using Procedures.Organisations;
+
+namespace Procedures.Api.Host.Endpoints.Register;
+
+/// <summary>
+/// Acts on the register over HTTP, with the rights and refusals of the pages. A body names the fields as the pages do, each a text: days as 05/02/2026 or
+/// 2026-02-05, a birth date also as 1961.
+/// </summary>
+internal static class RegisterEndpoints
+{
+    /// <param name="Person">whom it was about</param>
+    /// <param name="Detail">what changed, old → new</param>
+    /// <param name="Repeated">the same request was answered before; nothing was done again</param>
+    public sealed record RegisterActAnswer(int? Person, int? Organisation, string Detail, IReadOnlyList<string> Touches, bool Repeated);
+
+    public static void MapRegister(this IEndpointRouteBuilder routes)
+    {
+        var organisations = routes.MapGroup("/api/organisations").RequireAuthorization(Policies.SignedIn).WithTags("Organisations");
+        organisations.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, OrganisationQueries reads, HttpContext http) => OrganisationAsync(0, "add", body, preview, asking, acts, reads, http));
+        organisations.MapPost("{id:int}/{act:regex(^(correct|change|move|end)$)}", OrganisationAsync);
+        var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
+        members.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, MemberStore reads, HttpContext http) => MemberAsync(0, "add", body, preview, asking, acts, reads, http));
+        members.MapPost("{id:int}/{act:regex(^(correct|change|move|recognise|end)$)}", MemberAsync);
+    }
+
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> OrganisationAsync(
+        int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, OrganisationQueries reads, HttpContext http)
+    {
+        if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null) return Problems.Of(Problems.NotFound, http);
+        var form = new RegisterForm(Given(body));
+        return await AnswerAsync(form.Organisation(act, new(id), act == "add" ? Blank.Organisation : reads.Profile(new(id), asking.Viewer.Today), asking.Viewer.Today)!, form, preview, asking, acts, http);
+    }
+
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> MemberAsync(
+        int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, MemberStore reads, HttpContext http)
+    {
+        var seen = act == "add" ? Blank.Member : (await reads.FindAsync(asking.Viewer.ForReads(), new(id), asking.Viewer.Today))?.Record;
+        if (seen is null) return Problems.Of(Problems.NotFound, http);
+        var form = new RegisterForm(Given(body));
+        return await AnswerAsync(form.Member(act, seen, asking.Viewer.Today)!, form, preview, asking, acts, http);
+    }
+
+    private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> AnswerAsync(RegisterAct act, RegisterForm form, bool? preview, Asking asking, RegisterCommands acts, HttpContext http)
+    {
+        if (form.Refusal is { } unread) return Problems.Of(unread, http);
+        var result = preview == true ? await acts.LookAsync(asking.Viewer, act) : await acts.DoAsync(asking.Viewer, act, http.IdempotencyOf(asking.Viewer));
+        return result.Refusal is { } refusal ? Problems.Of(refusal, http)
+            : TypedResults.Ok(new RegisterActAnswer(Known(result.Person?.Value), Known(result.Organisation?.Value), result.Detail.In(asking.Language), [.. result.Touches.Select(one => one.In(asking.Language))], result.Repeated));
+    }
+
+    private static int? Known(int? id) => id is 0 ? null : id;
+
+    internal static Func<string, string?> Given(Dictionary<string, JsonElement> body) => field => !body.TryGetValue(field, out var value) ? null : value.ValueKind switch
+    {
+        JsonValueKind.Null => "",
+        JsonValueKind.String => value.GetString(),
+        JsonValueKind.Array => string.Join(',', value.EnumerateArray().Select(one => one.ToString())),
+        JsonValueKind.True => "true",
+        JsonValueKind.False => "false",
+        _ => value.GetRawText(),
+    };
+}
+
+/// <summary>What a form begins with where there is nothing yet.</summary>
+internal static class Blank
+{
+    public static readonly MemberRecord Member = new(default, "", null, "", "", MemberStates.Official, default);
+    public static readonly OrganisationProfile Organisation = new("", "", "", "");
+}

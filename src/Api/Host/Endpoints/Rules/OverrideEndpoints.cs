@@ -1,0 +1,84 @@
+using System.Text.Json;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+using Procedures.Own;
+
+namespace Procedures.Api.Host.Endpoints.Rules;
+
+/// <param name="Fields">as forms of steps have them</param>
+/// <param name="Filled">what holds on the day</param>
+public sealed record OverrideFormView(IReadOnlyList<FieldView> Fields, JsonElement? Filled);
+
+/// <summary>A file as text with its name, whose ending says what it is.</summary>
+/// <param name="Chosen">the lines to take; null: everything that is new</param>
+public sealed record OverrideFileRequest(string? Name, string? Text, IReadOnlyList<int>? Chosen, string? Reason);
+
+public sealed record OverridesImported(int Taken);
+
+/// <summary>What an office may write over, over HTTP: everybody reads it; the administrator and the provincial organisation head write.</summary>
+internal static class OverrideEndpoints
+{
+    public static void MapOwn(this IEndpointRouteBuilder routes)
+    {
+        var rules = routes.MapGroup("/api/rules").WithTags("Rules");
+        rules.MapGet("", List).RequireAuthorization(Policies.SignedIn);
+        rules.MapGet("kinds", (Asking asking, OverrideQueries own) => own.Kinds(asking.Language)).RequireAuthorization(Policies.SignedIn);
+        rules.MapGet("changed", (Asking asking, OverrideQueries own) => own.Changed(asking.Viewer, asking.Language)).RequireAuthorization(Policies.Rules);
+        rules.MapGet("export", (OverrideExchange exchange) => exchange.AsFile()).RequireAuthorization(Policies.Rules);
+        rules.MapPost("import/preview", Look).RequireAuthorization(Policies.Rules);
+        rules.MapPost("import", Take).RequireAuthorization(Policies.Rules);
+        rules.MapGet("{kind}/{key}", One).RequireAuthorization(Policies.SignedIn);
+        rules.MapGet("{kind}/{key}/form", Form).RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}/{key}/preview", Preview).RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}/{key}", Enter).RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}/{key}/keep", Keep).RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}", New).RequireAuthorization(Policies.Rules);
+    }
+
+    private static Task<Page<OverrideItemView>> List(Asking asking, OverrideQueries own, string? kind, string? q, string? state, string? only, string? procedure, string? cursor) =>
+        own.ListAsync(asking.Viewer, new(kind, q, state, only, procedure, cursor), asking.Language);
+
+    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> One(string kind, string key, Asking asking, OverrideQueries own, HttpContext http) =>
+        await own.FindAsync(asking.Viewer, kind, key, asking.Language) is { } thing ? TypedResults.Ok(thing) : Problems.Of(Problems.NotFound, http);
+
+    private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(string kind, string key, DateOnly? from, Asking asking, OverrideCommands acts, Views views, CaseClock clock, HttpContext http) =>
+        OwnKinds.Find(kind) is { } known && acts.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
+            ? TypedResults.Ok(new OverrideFormView(OverrideFields.Of(fields, filled, views.Context(asking.Viewer, asking.Language)), filled)) : Problems.Of(Problems.NotFound, http);
+
+    private static async Task<Results<Ok<OverridePreview>, ProblemHttpResult>> Preview(string kind, string key, OverrideRequest request, Asking asking, OverridePreviews previews, HttpContext http)
+    {
+        var (preview, refusal) = await previews.OfAsync(asking.Viewer, kind, key, "", request, asking.Language);
+        return preview is null ? Problems.Of(refusal!, http) : TypedResults.Ok(preview);
+    }
+
+    private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> Enter(string kind, string key, OverrideRequest request, Asking asking, OverrideCommands acts, OverrideQueries own, HttpContext http) =>
+        await acts.EnterAsync(asking.Viewer, kind, key, "", request) is { Refusal: { } refusal } ? Problems.Of(refusal, http) : TypedResults.Ok((await own.FindAsync(asking.Viewer, kind, key, asking.Language))!);
+
+    /// <param name="variant">one of the kind's variants, where it has some</param>
+    private static async Task<Results<Created<OverrideDetailView>, ProblemHttpResult>> New(string kind, string? variant, OverrideRequest request, Asking asking, OverrideCommands acts, OverrideQueries own, HttpContext http)
+    {
+        var (key, refusal) = await acts.EnterAsync(asking.Viewer, kind, null, variant ?? "", request);
+        return refusal is null ? TypedResults.Created($"/api/rules/{kind}/{Uri.EscapeDataString(key!)}", (await own.FindAsync(asking.Viewer, kind, key!, asking.Language))!) : Problems.Of(refusal, http);
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(string kind, string key, int entry, Asking asking, OverrideCommands acts, HttpContext http) =>
+        await acts.KeepAsync(asking.Viewer, kind, key, entry) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
+
+    private static async Task<Results<Ok<IReadOnlyList<OverrideLineView>>, ProblemHttpResult>> Look(OverrideFileRequest request, Asking asking, OverrideExchange exchange, HttpContext http)
+    {
+        var (lines, refusal) = await exchange.LookAsync(asking.Viewer, request.Name ?? "", request.Text ?? "", asking.Language);
+        return lines is null ? Problems.Of(refusal!, http) : TypedResults.Ok(lines);
+    }
+
+    private static async Task<Results<Ok<OverridesImported>, ProblemHttpResult>> Take(OverrideFileRequest request, Asking asking, OverrideExchange exchange, HttpContext http)
+    {
+        var (taken, refusal) = await exchange.TakeAsync(asking.Viewer, request.Name ?? "", request.Text ?? "", request.Chosen, request.Reason);
+        return refusal is null ? TypedResults.Ok(new OverridesImported(taken)) : Problems.Of(refusal, http);
+    }
+}

@@ -1,0 +1,72 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Setup;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Backup;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
+
+namespace Procedures.Api.Host.Endpoints.Setup;
+
+/// <summary>The first day of an office over HTTP, for administrators.</summary>
+internal static class SetupEndpoints
+{
+    public sealed record FirstDayRequest(DateOnly? Day);
+    public sealed record PaperBooksRequest(IReadOnlyDictionary<string, int> Last);
+    public sealed record TrialRequest(string? Address);
+    public sealed record SwitchRequest(IReadOnlyList<string>? Procedures, string? Number, DateOnly? Date);
+
+    public static IServiceCollection AddBegin(this IServiceCollection services)
+    {
+        services.AddSingleton<SetupQueries>();
+        services.AddSingleton(it => new FirstDayCommands(
+            it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<FirstDayStore>(), it.GetRequiredService<DailyOpenings>()));
+        services.AddSingleton(it => new SwitchCommands(
+            it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(),
+            it.GetRequiredService<BackupKey>(), it.GetRequiredService<DemoMode>()));
+        services.AddSingleton(it => new PaperBookCommands(it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>()));
+        services.AddSingleton(it => new MailTrial(it.GetRequiredService<AccessMails>(), it.GetRequiredService<IMailTransport>(), it.GetRequiredService<AccountStore>()));
+        return services;
+    }
+
+    public static void MapBegin(this IEndpointRouteBuilder routes)
+    {
+        var begin = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Begin");
+        begin.MapGet("", async (Asking asking, SetupQueries reads) => TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language)));
+        begin.MapPost("later", async (SetupQueries reads) => { await reads.GoOnLaterAsync(); return TypedResults.NoContent(); });
+        begin.MapPost("trial-mail", Try);
+        begin.MapGet("first-days/{procedure}", Look);
+        begin.MapPost("first-days/{procedure}", Set);
+        begin.MapGet("switches", (Asking asking, SwitchCommands acts) => TypedResults.Ok(acts.List(asking.Language)));
+        begin.MapPost("switches", SwitchOn);
+        begin.MapGet("paper-books/{organisation:int}", Books);
+        begin.MapPost("paper-books/{organisation:int}", SetBooks);
+    }
+
+    private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> Try(TrialRequest request, Asking asking, MailTrial trial, HttpContext http)
+    {
+        var (answer, refusal) = await trial.SendAsync(asking.Viewer, request.Address, asking.Language);
+        return refusal is null ? TypedResults.Ok(answer!) : Problems.Of(refusal, http);
+    }
+
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(int organisation, Asking asking, PaperBookCommands acts, HttpContext http) =>
+        await acts.ListAsync(new(organisation), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+
+    private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(int organisation, PaperBooksRequest request, Asking asking, PaperBookCommands acts, HttpContext http) =>
+        await acts.SetAsync(ActingUser.Of(asking.Viewer), new(organisation), request.Last ?? new Dictionary<string, int>()) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok((await acts.ListAsync(new(organisation), asking.Language))!);
+
+    private static async Task<Results<Ok<IReadOnlyList<SwitchView>>, ProblemHttpResult>> SwitchOn(SwitchRequest request, Asking asking, SwitchCommands acts, HttpContext http) =>
+        await acts.SwitchOnAsync(ActingUser.Of(asking.Viewer), request.Procedures ?? [], request.Number, request.Date) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok(acts.List(asking.Language));
+
+    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Look(string procedure, DateOnly? day, Asking asking, FirstDayCommands acts, HttpContext http) =>
+        await acts.LookAsync(procedure, day, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+
+    private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(string procedure, FirstDayRequest request, Asking asking, FirstDayCommands acts, HttpContext http) =>
+        await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok((await acts.LookAsync(procedure, request.Day, asking.Language))!);
+}

@@ -1,0 +1,40 @@
+using Microsoft.AspNetCore.Http.HttpResults;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.WorkItems;
+
+namespace Procedures.Api.Host.Endpoints.WorkItems;
+
+/// <summary>Suggestions over HTTP. Everybody may ask; he is told of what is suggested to his own posts.</summary>
+internal static class SuggestionEndpoints
+{
+    /// <param name="Reason">why it is not done</param>
+    public sealed record DismissRequest(string? Reason);
+
+    public static IServiceCollection AddSuggestions(this IServiceCollection services)
+    {
+        services.AddSingleton(it => new SuggestedWork(it.GetRequiredService<SuggestionStore>(), it.GetRequiredService<CaseRunner>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<Views>()));
+        return services;
+    }
+
+    public static void MapSuggestions(this IEndpointRouteBuilder routes)
+    {
+        var suggestions = routes.MapGroup("/api/suggestions").RequireAuthorization(Policies.SignedIn).WithTags("Suggestions");
+        suggestions.MapGet("", async (string? cursor, Asking asking, SuggestedWork reads, HttpContext http) => TypedResults.Ok(await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: http.RequestAborted)));
+        suggestions.MapPost("{id:long}/open", Open);
+        suggestions.MapPost("{id:long}/dismiss", async Task<Results<NoContent, ProblemHttpResult>> (long id, DismissRequest request, Asking asking, SuggestedWork acts, HttpContext http) =>
+            await acts.DismissAsync(asking.Viewer, id, request.Reason, http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent());
+    }
+
+    private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(long id, Asking asking, SuggestedWork acts, CaseQueries reads, HttpContext http)
+    {
+        var result = await acts.OpenAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
+        if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
+        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened ? TypedResults.Created($"/api/cases/{opened.Id}", opened) : Problems.Of(Problems.NotFound, http);
+    }
+}

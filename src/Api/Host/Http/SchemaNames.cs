@@ -1,0 +1,62 @@
+using System.Text.Json.Serialization.Metadata;
+using Microsoft.AspNetCore.OpenApi;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Designing.Flowcharts;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Setup;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Endpoints.Rules;
+
+namespace Procedures.Api.Host.Http;
+
+/// <summary>Clients were generated from the released names of the API's schemas, so a type that is renamed keeps its schema's name.</summary>
+internal static class SchemaNames
+{
+    private const string PagePrefix = "PageOf";
+
+    private static readonly Dictionary<string, string> Released = new()
+    {
+        [nameof(AccessLogEntryView)] = "LookView",
+        [nameof(AuditLogEntryView)] = "ProtocolView",
+        [nameof(BulkCompletionItem)] = "TogetherItem",
+        [nameof(BulkCompletionRowView)] = "TogetherRowView",
+        [nameof(BulkCompletionView)] = "TogetherView",
+        [nameof(BulkLineView)] = "TogetherLineView",
+        [nameof(ContentFieldView)] = "ToldFieldView",
+        [nameof(ContentFileView)] = "ToldFileView",
+        [nameof(ContentRoundView)] = "ToldRoundView",
+        [nameof(ContentRowView)] = "ToldRowView",
+        [nameof(ContentStepView)] = "ToldStepView",
+        [nameof(ContentSubjectView)] = "ToldSubjectView",
+        [nameof(ContentValueView)] = "ToldValueView",
+        [nameof(FlowchartNote)] = "FlowchartTold",
+        [nameof(OverrideCaseView)] = "OwnCaseView",
+        [nameof(OverrideChangedView)] = "OwnChangedView",
+        [nameof(OverrideDetailView)] = "OwnThingView",
+        [nameof(OverrideEntryView)] = "OwnEntryView",
+        [nameof(OverrideFileRequest)] = "OwnFileRequest",
+        [nameof(OverrideFormView)] = "OwnFormView",
+        [nameof(OverrideItemView)] = "OwnItemView",
+        [nameof(OverrideKindView)] = "OwnKindView",
+        [nameof(OverrideLineView)] = "OwnLineView",
+        [nameof(OverrideMoveView)] = "OwnMoveView",
+        [nameof(OverridePeriodView)] = "OwnStretchView",
+        [nameof(OverridePreview)] = "OwnPreview",
+        [nameof(OverrideProblemView)] = "OwnProblemView",
+        [nameof(OverrideRequest)] = "OwnRequest",
+        [nameof(OverrideTableView)] = "OwnTableView",
+        [nameof(OverrideUseView)] = "OwnUseView",
+        [nameof(OverridesImported)] = "OwnTaken",
+        [nameof(SetupStepView)] = "BeginLineView",
+    };
+
+    public static string? Of(JsonTypeInfo type)
+    {
+        if (OpenApiOptions.CreateDefaultSchemaReferenceId(type) is not { } name) return null;
+        var prefix = name.StartsWith(PagePrefix, StringComparison.Ordinal) ? PagePrefix : "";
+        var typeName = name[prefix.Length..];
+        return prefix + Released.GetValueOrDefault(typeName, typeName);
+    }
+}

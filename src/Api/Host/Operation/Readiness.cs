@@ -1,0 +1,40 @@
+using System.Diagnostics;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>Whether this host can work: its database answers, takes a row, and has room for more. Asked more often than once a second, it says what it said last.</summary>
+internal sealed class Readiness(IStore store, ReferenceDataCache register, SettingStore settings, IConfiguration configuration)
+{
+    public const string Ready = "ok";
+    private const string Room = "Health:LeastFreeMegabytes";
+    private const int LeastRoom = 100;
+    private static readonly TimeSpan Kept = TimeSpan.FromSeconds(1);
+
+    private (long At, Task<string> Answer)? last;
+
+    public Task<string> AskAsync()
+    {
+        if (last is { } known && Stopwatch.GetElapsedTime(known.At) < Kept) return known.Answer;
+        var answer = LookAsync();
+        last = (Stopwatch.GetTimestamp(), answer);
+        return answer;
+    }
+
+    private async Task<string> LookAsync()
+    {
+        try
+        {
+            await register.RefreshAsync();
+            if (store.FreeBytes is { } free && free >> 20 < configuration.GetValue(Room, LeastRoom)) return "disk full";
+            await settings.SetAsync("ready", "");
+            return Ready;
+        }
+        catch (Exception away) when (Faults.RefusalOf(away) == Problems.StoreAway)
+        {
+            return "store away";
+        }
+    }
+}

@@ -1,0 +1,68 @@
+using System.Diagnostics.Metrics;
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.Net.Http.Headers;
+using Npgsql;
+using OpenTelemetry.Metrics;
+using OpenTelemetry.Resources;
+using OpenTelemetry.Trace;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Host.Operation;
+
+/// <summary>
+/// Numbers for Prometheus at /metrics, for who has the key Metrics:Key; numbers and traces to a collector, where OTEL_EXPORTER_OTLP_ENDPOINT names one. Without either
+/// nothing is measured and the address is not there.
+/// </summary>
+internal static class Telemetry
+{
+    private const string Key = "Metrics:Key", Collector = "OTEL_EXPORTER_OTLP_ENDPOINT", Address = "/metrics";
+    private const int ShortestKey = 16;
+
+    public static void AddTelemetry(this WebApplicationBuilder builder)
+    {
+        var (key, collects) = (builder.Configuration[Key], builder.Configuration[Collector] is { Length: > 0 });
+        if (key is { Length: > 0 and < ShortestKey }) throw new ConfigurationFaultException($"{Key}: đề nghị ghi khóa dài ít nhất {ShortestKey} ký tự.", $"{Key}: write a key of at least {ShortestKey} characters.");
+        if (string.IsNullOrEmpty(key) && !collects) return;
+        builder.Services.AddSingleton<WaitingMails>();
+        var telemetry = builder.Services.AddOpenTelemetry().ConfigureResource(resource => resource.AddService("procedures"));
+        telemetry.WithMetrics(metrics =>
+        {
+            metrics.AddMeter(Measures.Meter, "Npgsql").AddAspNetCoreInstrumentation().AddRuntimeInstrumentation();
+            if (key is { Length: > 0 }) metrics.AddPrometheusExporter();
+            if (collects) metrics.AddOtlpExporter();
+        });
+        if (!collects) return;
+        telemetry.WithTracing(traces => traces
+            // the route says enough; an address may hold more
+            .AddAspNetCoreInstrumentation(options => options.EnrichWithHttpResponse = (activity, _) => activity.SetTag("url.path", null).SetTag("url.query", null))
+            .AddNpgsql().AddOtlpExporter());
+    }
+
+    public static void MapMetrics(this WebApplication app)
+    {
+        app.Services.GetService<WaitingMails>();
+        if (app.Configuration[Key] is not { Length: > 0 } key)
+        {
+            app.MapGet(Address, () => TypedResults.NotFound()).AllowAnonymous().ExcludeFromDescription();
+            return;
+        }
+        var wanted = Encoding.UTF8.GetBytes("Bearer " + key);
+        app.MapPrometheusScrapingEndpoint(Address).RequireAuthorization(policy => policy.RequireAssertion(asking =>
+            asking.Resource is HttpContext http && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(http.Request.Headers[HeaderNames.Authorization].ToString()), wanted)));
+    }
+
+    /// <summary>How many mails wait, asked when the numbers are read.</summary>
+    private sealed class WaitingMails
+    {
+        private static readonly Statement Count = new("select count(*) from outbox where state = 'queued'");
+
+        public WaitingMails(IMeterFactory meters, IStore store) => meters.Create(Measures.Meter).CreateObservableGauge("procedures.mails.waiting", () =>
+        {
+            var waiting = 0L;
+            // whoever reads the numbers waits, not the host
+            store.ReadAsync(default, new Query(Count.With(), row => waiting = row.Long(0))).GetAwaiter().GetResult();
+            return waiting;
+        }, description: "Mails that wait to be sent.");
+    }
+}

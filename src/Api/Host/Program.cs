@@ -1,0 +1,135 @@
+using System.Globalization;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Access;
+using Procedures.Api.Host.Demo;
+using Procedures.Api.Host.Elsa;
+using Procedures.Api.Host.Endpoints.Access;
+using Procedures.Api.Host.Endpoints.Campaigns;
+using Procedures.Api.Host.Endpoints.Cases;
+using Procedures.Api.Host.Endpoints.Designing;
+using Procedures.Api.Host.Endpoints.Exports;
+using Procedures.Api.Host.Endpoints.Figures;
+using Procedures.Api.Host.Endpoints.Imports;
+using Procedures.Api.Host.Endpoints.Mail;
+using Procedures.Api.Host.Endpoints.Meetings;
+using Procedures.Api.Host.Endpoints.Papers;
+using Procedures.Api.Host.Endpoints.Ratings;
+using Procedures.Api.Host.Endpoints.Register;
+using Procedures.Api.Host.Endpoints.Rules;
+using Procedures.Api.Host.Endpoints.Setup;
+using Procedures.Api.Host.Endpoints.Timers;
+using Procedures.Api.Host.Endpoints.WorkItems;
+using Procedures.Api.Host.Http;
+using Procedures.Api.Host.Operation;
+using Procedures.Api.Portal;
+using Procedures.Api.Storage;
+
+// What is written down is the same on every host, whatever language it speaks.
+CultureInfo.DefaultThreadCurrentCulture = CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+
+try
+{
+    using var line = CommandLine.Read(args);
+    if (line.Command == CommandLine.Help)
+    {
+        Console.WriteLine(CommandLine.Usage);
+        return 0;
+    }
+    var builder = WebApplication.CreateBuilder(line.Options);
+    builder.AddHost();
+    builder.Services.AddStorage(builder.Configuration);
+    builder.Services.AddAccess(builder.Configuration);
+    builder.Services.AddTimers(builder.Configuration);
+    builder.Services.AddCases();
+    builder.Services.AddWorkItems();
+    builder.Services.AddMeetings();
+    builder.Services.AddSuggestions();
+    builder.Services.AddRatings();
+    builder.Services.AddCampaigns();
+    builder.Services.AddCampaignService();
+    builder.Services.AddOrganisations();
+    builder.Services.AddFigures();
+    builder.Services.AddForms();
+    builder.Services.AddDocuments();
+    builder.Services.AddOwn();
+    builder.Services.AddStatistics();
+    builder.Services.AddDefinitions();
+    builder.Services.AddDesigner();
+    builder.Services.AddSimulator();
+    builder.Services.AddElsa();
+    builder.Services.AddImports(builder.Configuration);
+    builder.Services.AddLists();
+    builder.Services.AddBegin();
+    builder.Services.AddPaperRegister();
+    builder.Services.AddDemo();
+    builder.Services.AddPortal();
+    builder.AddTelemetry();
+
+    await using var app = builder.Build();
+    app.CheckSettings(serves: line.Command is null);
+    if (line.Command is not null) return await app.Services.RunAsync(line, Console.Out, Console.Error);
+    await app.Services.OwnStorageAsync();
+    await app.Services.PrepareStorageAsync();
+    await app.Services.SeedDemoAsync();
+
+    app.UsePortalStates();
+    app.UseHost();
+    app.MapHealth();
+    app.MapMetrics();
+    app.MapOpenApi().AllowAnonymous();
+    app.MapAccess();
+    app.MapDemo();
+    app.MapProcedures();
+    app.MapChecks();
+    app.MapSimulator();
+    app.MapCases();
+    app.MapWorkItems();
+    app.MapSuggestions();
+    app.MapRatings();
+    app.MapCampaigns();
+    app.MapFiles();
+    app.MapOwn();
+    app.MapTemplates();
+    app.MapWordFiles();
+    app.MapPaperWays();
+    app.MapOrganisations();
+    app.MapSampleFiles();
+    app.MapMemberLists();
+    app.MapLists();
+    app.MapImports();
+    app.MapUsers();
+    app.MapPosts();
+    app.MapBegin();
+    app.MapPaperRegister();
+    app.MapOutbox();
+    app.MapDigest();
+    app.MapCalendars();
+    app.MapClock();
+    app.MapElsa();
+    app.MapDesigner();
+    app.MapStatistics();
+    app.MapMeetings();
+    app.MapFigures();
+    app.MapForms();
+    app.MapPortal();
+    app.GreetDemo();
+
+    await app.RunAsync();
+    return 0;
+}
+catch (Exception fault) when (StartFaults.SentenceOf(fault) is { } sentence)
+{
+    await Console.Error.WriteLineAsync(sentence);
+    return 1;
+}
+
+/// <summary>The host; public so that tests can start it.</summary>
+public partial class Program;

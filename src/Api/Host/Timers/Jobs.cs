@@ -1,0 +1,69 @@
+using Procedures.Api.Application.Mail;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Quartz;
+
+// Quartz keeps the full names of these types in PostgreSQL. They stay in this namespace and this assembly.
+namespace Procedures.Api.Timers;
+
+/// <summary>Looks every few seconds whether something fell due.</summary>
+[DisallowConcurrentExecution]
+internal sealed class DueJob(DueWork work, CaseClock clock) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await work.RunUrgentAsync(clock.Now, cancellationToken);
+}
+
+/// <summary>Opens in the morning what the register calls for.</summary>
+[DisallowConcurrentExecution]
+internal sealed class OpeningsJob(Rerouting rerouting, DailyOpenings openings, CaseClock clock) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default)
+    {
+        var now = clock.Now;
+        // new work goes to the day's people
+        if (await rerouting.NextAsync(cancellationToken) > now) await openings.RunDueAsync(now, cancellationToken);
+    }
+}
+
+/// <summary>Seals every night what was written down.</summary>
+[DisallowConcurrentExecution]
+internal sealed class AnchorJob(DailyAnchor anchor, CaseClock clock) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await anchor.RunDueAsync(clock.Now, cancellationToken);
+}
+
+/// <summary>Looks every night whether everybody is counted once.</summary>
+[DisallowConcurrentExecution]
+internal sealed class CountJob(NightlyCount count, CaseClock clock) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await count.RunDueAsync(clock.Now, cancellationToken);
+}
+
+/// <summary>Goes on with recounts that a host which died has left.</summary>
+[DisallowConcurrentExecution]
+internal sealed class RecountJob(Recounts recounts) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await recounts.RunAsync(cancellationToken);
+}
+
+/// <summary>Sends what waits in the outbox.</summary>
+[DisallowConcurrentExecution]
+internal sealed class OutboxJob(OutboxSender sender) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default) => await sender.SendDueAsync(cancellationToken);
+}
+
+/// <summary>Drops uploads that no step has taken within a day, and answers that nobody asks for again.</summary>
+[DisallowConcurrentExecution]
+internal sealed class TidyJob(FileStore files, IdempotencyStore answers, IStore store) : IJob
+{
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default)
+    {
+        await files.DropOrphansAsync(cancellationToken);
+        await answers.DropOldAsync(cancellationToken);
+        await store.TidyAsync(cancellationToken);
+    }
+}

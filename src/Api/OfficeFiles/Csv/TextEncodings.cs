@@ -1,0 +1,58 @@
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace Procedures.Api.OfficeFiles.Csv;
+
+/// <summary>In which code a text was saved: its own mark, else UTF-8 when it is that, else the Windows code page that old fonts were typed over.</summary>
+internal static partial class TextEncodings
+{
+    /// <returns>null: it is no text</returns>
+    public static Encoding? Of(string path, byte[] head)
+    {
+        if (head is [0xFF, 0xFE, ..])
+            return Encoding.Unicode;
+        if (head is [0xFE, 0xFF, ..])
+            return Encoding.BigEndianUnicode;
+        var (even, odd) = (head.Where((b, i) => i % 2 == 0).Count(b => b == 0), head.Where((b, i) => i % 2 == 1).Count(b => b == 0));
+        if (odd > head.Length / 5 && even < odd / 10)
+            return Encoding.Unicode;
+        if (even > head.Length / 5 && odd < even / 10)
+            return Encoding.BigEndianUnicode;
+        if (head.Count(b => b is < 0x09 or (> 0x0D and < 0x20 and not 0x1A and not 0x1B)) * 50 > head.Length)
+            return null;
+        if (head is [0xEF, 0xBB, 0xBF, ..] || IsUtf8(path))
+            return Encoding.UTF8;
+        if (Declared().Match(Encoding.Latin1.GetString(head)) is { Success: true } declared && CodePagesEncodingProvider.Instance.GetEncoding(declared.Groups[1].Value) is { } named)
+            return named;
+        return CodePagesEncodingProvider.Instance.GetEncoding(1252);
+    }
+
+    /// <summary>A few broken letters do not make another code of it: text of another one is hardly ever right by chance.</summary>
+    private static bool IsUtf8(string path)
+    {
+        var (right, wrong) = (0L, 0L);
+        using var file = File.OpenRead(path);
+        var buffer = new byte[65_536];
+        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0;)
+        {
+            ReadOnlySpan<byte> rest = buffer.AsSpan(0, kept + read);
+            while (rest.IndexOfAnyInRange((byte)0x80, (byte)0xFF) is >= 0 and var at)
+            {
+                rest = rest[at..];
+                if (rest.Length < 4 && Rune.DecodeFromUtf8(rest, out _, out _) == System.Buffers.OperationStatus.NeedMoreData)
+                    break;
+                if (Rune.DecodeFromUtf8(rest, out _, out var used) == System.Buffers.OperationStatus.Done)
+                    right++;
+                else
+                    wrong++;
+                rest = rest[used..];
+            }
+            kept = rest.Length < 4 && rest.ContainsAnyInRange((byte)0x80, (byte)0xFF) ? rest.Length : 0;
+            rest[..kept].CopyTo(buffer);
+        }
+        return wrong * 4 <= right;
+    }
+
+    [GeneratedRegex("""charset\s*=\s*["']?([\w-]+)""", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Declared();
+}

@@ -1,0 +1,42 @@
+using System.Globalization;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Excel;
+
+/// <summary>What a cell gets: text stays text whatever it begins with, numbers and days can be reckoned with.</summary>
+public readonly record struct SheetValue
+{
+    /// <summary>The day that Excel counts as none.</summary>
+    private static readonly DateTime Start = new(1899, 12, 30);
+
+    internal string? Text { get; private init; }
+    internal decimal? Number { get; private init; }
+    internal SheetStyle Style { get; private init; }
+
+    public static implicit operator SheetValue(string? text) => new() { Text = text };
+    public static implicit operator SheetValue(int? number) => new() { Number = number };
+    public static implicit operator SheetValue(decimal? number) => new() { Number = number };
+    public static implicit operator SheetValue(DateOnly? day) => new() { Number = day?.DayNumber - DateOnly.FromDateTime(Start).DayNumber, Style = SheetStyle.Day };
+
+    /// <summary>With the time of day in Vietnam, to the minute.</summary>
+    public static implicit operator SheetValue(DateTimeOffset? moment) => new() { Number = moment is { } at ? Math.Round(Math.Floor((decimal)(at.ToOffset(TimeSpan.FromHours(7)).DateTime - Start).TotalMinutes) / 1440, 10) : null, Style = SheetStyle.Moment };
+
+    /// <summary>A day that is known in part only is written as it is known: 1961.</summary>
+    public static implicit operator SheetValue(KnownDay? day) => day switch
+    {
+        null => default,
+        { Part: KnownPart.Day } known => (SheetValue)(DateOnly?)known.First,
+        { } known => new() { Text = known.ToString() },
+    };
+
+    /// <summary>A part of a whole in per cent, for a column that says so; nothing where there is no whole.</summary>
+    public static SheetValue Share(int part, int whole) => whole == 0 ? default : (decimal?)Percent.Cut(part, whole);
+
+    internal string? Excel => Number?.ToString(CultureInfo.InvariantCulture);
+}
+
+/// <summary>How a number is shown; as the styles of a workbook are counted.</summary>
+internal enum SheetStyle { Plain = 0, Day = 3, Moment = 6 }
+
+/// <param name="Width">in characters</param>
+public sealed record SheetColumn(string Title, double Width = 18);

@@ -1,0 +1,66 @@
+using System.Text;
+using System.Xml;
+using Procedures.Api.OfficeFiles.Imports;
+
+namespace Procedures.Api.OfficeFiles.Excel;
+
+/// <summary>
+/// The texts of a workbook, which its cells name by number. A province has a million of them: they lie one after the other as bytes and become strings when a cell asks.
+/// </summary>
+internal sealed class XlsxStrings
+{
+    private const int MaxBytes = 256_000_000;
+
+    private readonly List<int> ends = [];
+    private byte[] bytes = [];
+    private int used;
+
+    public string this[int number] =>
+        number < 0 || number >= ends.Count ? "" : Encoding.UTF8.GetString(bytes, number == 0 ? 0 : ends[number - 1], ends[number] - (number == 0 ? 0 : ends[number - 1]));
+
+    public static XlsxStrings Read(XmlReader xml)
+    {
+        var strings = new XlsxStrings();
+        var text = new XmlText();
+        while (xml.Read())
+            if (xml.NodeType == XmlNodeType.Element && xml.LocalName == "si")
+                strings.Add(text.Of(xml));
+        return strings;
+    }
+
+    private void Add(ReadOnlySpan<char> text)
+    {
+        var needed = used + Encoding.UTF8.GetMaxByteCount(text.Length);
+        if (needed > MaxBytes)
+            throw new UnreadableException(ReadRefusals.TooLargeUnpacked);
+        if (needed > bytes.Length)
+            Array.Resize(ref bytes, Math.Max(needed, bytes.Length + Math.Max(bytes.Length / 2, 65_536)));
+        used += Encoding.UTF8.GetBytes(text, bytes.AsSpan(used));
+        ends.Add(used);
+    }
+}
+
+/// <summary>Reads the text of an element without ever holding more than a cell may have: 32,767 characters.</summary>
+internal sealed class XmlText
+{
+    private readonly char[] buffer = new char[32_768];
+
+    /// <summary>All text within the element, readings of Japanese signs left out; ends on the element's end.</summary>
+    public ReadOnlySpan<char> Of(XmlReader xml)
+    {
+        if (xml.IsEmptyElement)
+            return [];
+        var (depth, length, reading) = (xml.Depth, 0, int.MaxValue);
+        while (xml.Read() && xml.Depth > depth)
+        {
+            if (xml.LocalName == "rPh")
+                reading = xml.NodeType == XmlNodeType.Element && !xml.IsEmptyElement ? xml.Depth : int.MaxValue;
+            if (xml.Depth > reading || xml.NodeType is not (XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.SignificantWhitespace or XmlNodeType.Whitespace))
+                continue;
+            for (int read; (read = xml.ReadValueChunk(buffer, length, buffer.Length - length)) > 0;)
+                if ((length += read) == buffer.Length)
+                    throw new UnreadableException(ReadRefusals.Damaged);
+        }
+        return buffer.AsSpan(0, length);
+    }
+}

@@ -1,0 +1,72 @@
+using System.Globalization;
+using System.Text;
+using Procedures.Api.Storage.Database;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Texts of files as people mean them.</summary>
+internal static class CellText
+{
+    /// <summary>Composed letters, single spaces, nothing invisible.</summary>
+    public static string Clean(string text)
+    {
+        if (IsClean(text))
+            return text;
+        var clean = new StringBuilder(text.Length);
+        foreach (var letter in text.Normalize(NormalizationForm.FormC).Select(Spelling.Of))
+            if (char.IsWhiteSpace(letter) || letter == '\u00A0')
+            {
+                if (clean.Length > 0 && clean[^1] != ' ')
+                    clean.Append(' ');
+            }
+            else if (CharUnicodeInfo.GetUnicodeCategory(letter) is not (UnicodeCategory.Control or UnicodeCategory.Format))
+                clean.Append(letter);
+        return clean.ToString().TrimEnd();
+    }
+
+    private static bool IsClean(string text)
+    {
+        var before = ' ';
+        foreach (var letter in text)
+        {
+            if (letter is < ' ' or > '~' || (letter == ' ' && before == ' '))
+                return false;
+            before = letter;
+        }
+        return before != ' ' || text.Length == 0;
+    }
+
+    /// <summary>To compare titles and names of organisations by: small letters without marks and signs, numbers without leading zeros.</summary>
+    public static string Key(string text)
+    {
+        var key = new StringBuilder(text.Length);
+        foreach (var letter in Folded.Of(text))
+        {
+            if (!char.IsLetterOrDigit(letter))
+            {
+                if (key.Length > 0 && key[^1] != ' ')
+                    key.Append(' ');
+                continue;
+            }
+            if (char.IsAsciiDigit(letter) && key.Length > 0 && key[^1] == '0' && (key.Length == 1 || key[^2] == ' '))
+                key.Length--;
+            key.Append(letter);
+        }
+        return key.ToString().TrimEnd();
+    }
+
+    /// <summary>"SIU H’MẪU" → "Siu H’Mẫu"; null when the name is not all in capitals. Letters of old fonts have no capitals with a mark: "NGUYễN" counts as capitals.</summary>
+    public static string? FromCapitals(string name, Letters letters = Letters.Unicode)
+    {
+        var (large, small) = (0, 0);
+        foreach (var letter in name)
+            if (letters == Letters.Tcvn3 && letter > '~')
+                continue;
+            else if (char.IsUpper(letter))
+                large++;
+            else if (char.IsLower(letter))
+                small++;
+        return small == 0 && large > 1 ? PersonNames.Capitalised(name) : null;
+    }
+}

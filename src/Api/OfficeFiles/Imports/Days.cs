@@ -1,0 +1,128 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Days as people write them: the day first, always.</summary>
+internal static class Days
+{
+    private const int FirstYear = 1900, LastYear = 2100;
+    private static readonly string[] EnglishMonths = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+
+    /// <summary>The days of a cell, in its order. Null: what stands there is no day.</summary>
+    /// <param name="text">cleaned</param>
+    /// <param name="today">a year of two figures that would be later means 19…</param>
+    public static ImmutableArray<KnownDay>? Of(string text, DateOnly today)
+    {
+        if (text.Length > 100)
+            return null;
+        if (One(text, today) is { } day)
+            return [day];
+        foreach (var between in new[] { ";", " - ", " – ", "–", ",", "và", "đến", " " })
+        {
+            var parts = text.Split(between, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+            if (parts.Length is < 2 or > 4)
+                continue;
+            var days = parts.Select(part => One(part, today)).ToArray();
+            if (days.All(d => d is not null))
+                return [.. days.Select(d => d!.Value)];
+        }
+        return null;
+    }
+
+    /// <summary>A day that Excel counts since 1900. A year typed into a cell for days is shown as a day of 1905.</summary>
+    public static KnownDay? OfNumber(double number, KnownPart shown = KnownPart.Day)
+    {
+        if (number is >= FirstYear and <= LastYear && number == Math.Floor(number))
+            return new KnownDay(new DateOnly((int)number, 1, 1), KnownPart.Year);
+        if (number is < 1 or >= 73_051) // the first day of 2100
+            return null;
+        var day = DateOnly.FromDateTime(DateTime.FromOADate(number));
+        return shown == KnownPart.Month && day.Day == 1 ? new KnownDay(day, KnownPart.Month)
+            : shown == KnownPart.Year && day is { Day: 1, Month: 1 } ? new KnownDay(day, KnownPart.Year)
+            : new KnownDay(day);
+    }
+
+    /// <summary>Day and month the other way round; null when that is no day.</summary>
+    public static KnownDay? Exchanged(KnownDay day) =>
+        day is { Part: KnownPart.Day, First.Day: <= 12 } ? new KnownDay(new DateOnly(day.First.Year, day.First.Day, day.First.Month)) : null;
+
+    /// <summary>A day that can only have been written with the month first, as Excel does in other countries: "6/14/1966".</summary>
+    public static KnownDay? MonthFirst(string text, DateOnly today)
+    {
+        var parts = text.Split(' ')[0].Split('/', '-', '.');
+        return parts.Length == 3 && parts[0].Length <= 2 && parts[1].Length <= 2 && One(text, today) is null && One($"{parts[1]}/{parts[0]}/{parts[2]}", today) is { Part: KnownPart.Day } day ? day : null;
+    }
+
+    private static KnownDay? One(string text, DateOnly today)
+    {
+        var numbers = new List<(int Value, int Figures)>(3);
+        int? named = null;
+        var clock = text.IndexOf(':', StringComparison.Ordinal);
+        // "1996-05-01T00:00:00", "01/05/1996 0:00": an hour says nothing here
+        var end = clock < 0 ? text.Length : text.AsSpan(0, clock).LastIndexOfAny('T', ' ');
+        for (var i = 0; i < end;)
+        {
+            var from = i;
+            if (char.IsAsciiDigit(text[i]))
+            {
+                while (i < end && char.IsAsciiDigit(text[i]))
+                    i++;
+                if (i - from > 8 || numbers.Count == 3)
+                    return null;
+                numbers.Add((int.Parse(text.AsSpan(from, i - from), NumberStyles.None, CultureInfo.InvariantCulture), i - from));
+            }
+            else if (char.IsLetter(text[i]))
+            {
+                while (i < end && char.IsLetter(text[i]))
+                    i++;
+                var word = text[from..i].ToLowerInvariant();
+                if (word is "ngày" or "ngay" or "tháng" or "thang" or "năm" or "nam" or "sinh" or "mùng" or "mồng" or "t" or "th")
+                    continue;
+                if (named is not null || word.Length < 3 || Array.FindIndex(EnglishMonths, month => word.StartsWith(month, StringComparison.Ordinal)) is not (>= 0 and var found))
+                    return null;
+                named = numbers.Count;
+                numbers.Add((found + 1, 2));
+            }
+            else if (text[i++] is not (' ' or '/' or '-' or '.' or ',' or '\\' or '…' or '_' or '\''))
+                return null;
+        }
+        return numbers switch
+        {
+            [var alone] when named is null => Alone(alone.Value, alone.Figures, today),
+            [var year, var month] when year.Figures == 4 && month.Figures <= 2 => Day(0, month.Value, year.Value),
+            [var month, var year] when year.Figures == 4 || (year.Figures == 2 && year.Value > 12) => Day(0, month.Value, Year(year, today)),
+            [var year, var month, var day] when year.Figures == 4 => Day(day.Value, month.Value, year.Value),
+            [var month, var day, var year] when named == 0 => Day(day.Value, month.Value, Year(year, today)),
+            [var day, var month, var year] when year.Figures is 2 or 4 => Day(day.Value, month.Value, Year(year, today)),
+            _ => null,
+        };
+    }
+
+    private static int Year((int Value, int Figures) year, DateOnly today) =>
+        year.Figures > 2 ? year.Value : year.Value + (2000 + year.Value > today.Year ? 1900 : 2000);
+
+    // 1961, 61, 01051996, 1051996 (its zero lost), 010596, 19960501, 041988, or a day as Excel counts it
+    private static KnownDay? Alone(int number, int figures, DateOnly today) => figures switch
+    {
+        2 => Day(0, 0, Year((number, 2), today)),
+        4 when number is >= FirstYear and <= LastYear => Day(0, 0, number),
+        4 or 5 => OfNumber(number),
+        6 => Day(number / 10_000, number / 100 % 100, Year((number % 100, 2), today), whole: true) ?? Day(0, number / 10_000, number % 10_000, monthKnown: true),
+        7 or 8 => Day(number / 1_000_000, number / 10_000 % 100, number % 10_000, whole: true) ?? Day(number % 100, number / 100 % 100, number / 10_000, whole: true),
+        _ => null,
+    };
+
+    /// <summary>Zeros stand for what nobody knows: 00/00/1961.</summary>
+    private static KnownDay? Day(int day, int month, int year, bool whole = false, bool monthKnown = false)
+    {
+        if (year is < FirstYear or > LastYear || month is < 0 or > 12 || day < 0 || (whole && (day == 0 || month == 0)) || (monthKnown && month == 0))
+            return null;
+        if (month == 0)
+            return day == 0 ? new KnownDay(new DateOnly(year, 1, 1), KnownPart.Year) : null;
+        if (day == 0)
+            return new KnownDay(new DateOnly(year, month, 1), KnownPart.Month);
+        return day <= DateTime.DaysInMonth(year, month) ? new KnownDay(new DateOnly(year, month, day)) : null;
+    }
+}

@@ -1,0 +1,39 @@
+using Procedures.Api.OfficeFiles.Excel;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>The rows of a list that could not be taken, as they came, with a column that says why: to be mended and dropped again.</summary>
+public static class FaultyRows
+{
+    public const string Reason = "Lý do";
+
+    /// <param name="reasons">the rows that are wanted, by their place; rows of several sheets stand in one</param>
+    public static void Write(Stream to, IListFile file, IReadOnlyDictionary<LinePlace, string> reasons)
+    {
+        SheetWriter? writer = null;
+        var columns = new List<string>();
+        try
+        {
+            foreach (var row in file.Rows(reasons.ContainsKey))
+            {
+                // sheets of one file have the same columns; others keep their places
+                if (writer is null)
+                {
+                    columns = [.. row.Titles];
+                    writer = new SheetWriter(to, row.At.Sheet, [.. columns.Select(title => new SheetColumn(title)), new SheetColumn(Reason, 60)]);
+                }
+                var values = new SheetValue[columns.Count + 1];
+                for (var column = 0; column < row.Values.Length; column++)
+                    if ((columns.IndexOf(row.Titles[column]) is >= 0 and var same ? same : column) is var at && at < columns.Count)
+                        values[at] = row.Values[column];
+                values[^1] = reasons[row.At];
+                writer.Row(values);
+            }
+            writer ??= new SheetWriter(to, Reason, [new SheetColumn(Reason, 60)]);
+        }
+        finally
+        {
+            writer?.Dispose();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+using System.IO.Compression;
+using System.Text;
+using Procedures.Api.OfficeFiles.Csv;
+using Procedures.Api.OfficeFiles.Excel;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>What a file is, by what is in it. People name web pages .xls and pictures .xlsx.</summary>
+internal static class FileKinds
+{
+    private const int HeadLength = 8_192;
+
+    public static Book Open(string path, string fileName)
+    {
+        if (new FileInfo(path).Length > ListFiles.MaxBytes)
+            throw new UnreadableException(ReadRefusals.TooLarge);
+        var head = Head(path);
+        if (head.AsSpan().StartsWith("PK"u8))
+            return OfZip(path);
+        // the container of Office before 2007; a workbook with a password is put into one as well
+        if (head.AsSpan().StartsWith((ReadOnlySpan<byte>)[0xD0, 0xCF, 0x11, 0xE0]))
+            throw new UnreadableException(
+                Contains(path, "EncryptedPackage") ? ReadRefusals.Locked : Contains(path, "Workbook") || Contains(path, "Book") ? ReadRefusals.OldExcel : ReadRefusals.NoTable);
+        if (head is [0x09, 0x00 or 0x02 or 0x04 or 0x08, ..])
+            throw new UnreadableException(ReadRefusals.OldExcel);
+        var encoding = TextEncodings.Of(path, head) ?? throw new UnreadableException(ReadRefusals.NoTable);
+        var start = encoding.GetString(head).TrimStart('\uFEFF', ' ', '\r', '\n', '\t');
+        if (start.StartsWith("%PDF", StringComparison.Ordinal) || start.StartsWith("{\\rtf", StringComparison.Ordinal) || start.Length == 0)
+            throw new UnreadableException(ReadRefusals.NoTable);
+        return start[0] == '<' ? new HtmlBook(path, fileName, encoding) : new DelimitedBook(path, fileName, encoding);
+    }
+
+    private static byte[] Head(string path)
+    {
+        using var file = File.OpenRead(path);
+        var head = new byte[HeadLength];
+        return head[..file.ReadAtLeast(head, HeadLength, throwOnEndOfStream: false)];
+    }
+
+    private static XlsxBook OfZip(string path)
+    {
+        using (var zip = ZipFile.OpenRead(path))
+        {
+            if (zip.GetEntry("xl/workbook.xml") is null)
+                throw new UnreadableException(
+                    zip.GetEntry("xl/workbook.bin") is not null || zip.GetEntry("mimetype") is not null || zip.GetEntry("Index/Document.iwa") is not null ? ReadRefusals.OtherOffice : ReadRefusals.NoTable);
+            if (zip.Entries.Any(entry => entry.IsEncrypted))
+                throw new UnreadableException(ReadRefusals.Locked);
+        }
+        return new XlsxBook(path);
+    }
+
+    /// <summary>Names of parts stand in the container as UTF-16.</summary>
+    private static bool Contains(string path, string name)
+    {
+        var wanted = Encoding.Unicode.GetBytes(name);
+        using var file = File.OpenRead(path);
+        var buffer = new byte[65_536];
+        for (int kept = 0, read; (read = file.Read(buffer, kept, buffer.Length - kept)) > 0;)
+        {
+            var length = kept + read;
+            if (buffer.AsSpan(0, length).IndexOf(wanted) >= 0)
+                return true;
+            kept = Math.Min(wanted.Length, length);
+            buffer.AsSpan(length - kept, kept).CopyTo(buffer);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,88 @@
+using System.Collections.Immutable;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Where the columns of a sheet stand.</summary>
+/// <param name="Row">the first row of the header, as Excel numbers it</param>
+/// <param name="LastRow">the last one: titles may stand in two rows</param>
+/// <param name="Columns">by field</param>
+/// <param name="Unused">titles of columns that nothing is taken from</param>
+/// <param name="Letters">of the titles</param>
+/// <param name="Titles">of all columns</param>
+internal sealed record Header(int Row, int LastRow, ImmutableSortedDictionary<Field, int> Columns, ImmutableArray<string> Unused, Letters Letters, int Known, ImmutableArray<string> Titles)
+{
+    public int this[Field field] => Columns.GetValueOrDefault(field, -1);
+}
+
+internal static class Headers
+{
+    public const int SearchedRows = 30;
+    private const int NeededTitles = 3, MostRows = 3;
+
+    /// <summary>
+    /// Of the first rows the one with most known titles, at least three and the name among them. A half-empty row joins the rows below it: "Ngày vào Đảng" over "Chính thức".
+    /// Titles are tried as they stand and as the old fonts show them; the reading with most known titles wins.
+    /// </summary>
+    /// <param name="chosen">the row that somebody has pointed at</param>
+    public static Header? Find(IReadOnlyList<BookRow> rows, ListKind kind, int? chosen = null)
+    {
+        Header? best = null;
+        for (var first = 0; first < rows.Count; first++)
+        {
+            if (chosen is { } row && rows[first].Number != row)
+                continue;
+            for (var last = first; last < Math.Min(first + MostRows, rows.Count) && rows[last].Number - rows[first].Number == last - first; last++)
+                foreach (var letters in (Letters[])[Letters.Unicode, Letters.Tcvn3, Letters.Vni])
+                    if (Of(rows, first, last, kind, letters) is { } found && (best is null || found.Known > best.Known) && (chosen is not null || found.Known >= NeededTitles))
+                        best = found;
+        }
+        return best;
+    }
+
+    private static Header? Of(IReadOnlyList<BookRow> rows, int first, int last, ListKind kind, Letters letters)
+    {
+        var columns = new Dictionary<Field, (int Column, int Rank)>();
+        var titles = new SortedDictionary<int, string>();
+        var known = 0;
+        foreach (var (column, title) in Joined(rows, first, last, letters))
+        {
+            titles[column] = title;
+            var (field, rank) = Titles.Of(title, kind);
+            if (field == Field.Unknown)
+                continue;
+            known++;
+            if (field != Field.Remark && (!columns.TryGetValue(field, out var taken) || rank < taken.Rank))
+                columns[field] = (column, rank);
+        }
+        if (!columns.ContainsKey(Field.Name) && !(columns.ContainsKey(Field.FamilyName) && columns.ContainsKey(Field.GivenName)))
+            return null;
+        var used = columns.Values.Select(c => c.Column).ToHashSet();
+        var unused = titles.Where(t => !used.Contains(t.Key) && Titles.Of(t.Value, kind).Field != Field.Order).Select(t => t.Value);
+        return new Header(rows[first].Number, rows[last].Number, columns.ToImmutableSortedDictionary(c => c.Key, c => c.Value.Column), [.. unused], letters, known,
+            [.. Enumerable.Range(0, titles.Count == 0 ? 0 : titles.Keys.Last() + 1).Select(column => titles.GetValueOrDefault(column, ""))]);
+    }
+
+    /// <summary>The titles of each column from top to bottom. A title without a neighbour stands over the columns to its right that have one only below.</summary>
+    private static IEnumerable<(int Column, string Title)> Joined(IReadOnlyList<BookRow> rows, int first, int last, Letters letters)
+    {
+        var width = Enumerable.Range(first, last - first + 1).Max(r => rows[r].Width);
+        var over = new string[last - first + 1];
+        for (var column = 0; column < width; column++)
+        {
+            var title = "";
+            for (var row = first; row <= last; row++)
+            {
+                var text = CellText.Clean(OldFonts.Decode(rows[row][column].Text, letters));
+                var below = Enumerable.Range(row + 1, last - row).Any(r => !rows[r][column].IsEmpty);
+                if (text.Length == 0 && below)
+                    text = over[row - first] ?? "";
+                else
+                    over[row - first] = below ? text : "";
+                if (text.Length > 0)
+                    title = title.Length == 0 ? text : $"{title} {text}";
+            }
+            if (title.Length > 0)
+                yield return (column, title);
+        }
+    }
+}

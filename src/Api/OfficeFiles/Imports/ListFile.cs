@@ -1,0 +1,89 @@
+using System.Collections.Immutable;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>A list that was looked through once: what only whole columns tell is known, so that its lines can be taken one by one.</summary>
+internal sealed class ListFile : IListFile
+{
+    private readonly Book book;
+    private readonly ReadContext context;
+    private readonly ImmutableArray<SheetPlan> plans;
+    private readonly OrganisationNames names;
+    private readonly DateOnly asOf;
+    private readonly bool saysWhoIsOfficial;
+    private readonly ImmutableArray<OrganisationLine> organisations = [];
+
+    private ListFile(Book book, ListKind kind, ReadContext context, ImmutableArray<ReadSheet> sheets, List<(SheetPlan Plan, Survey Survey)> looked, OrganisationNames names, DateOnly? asOf)
+    {
+        (this.book, this.context, this.names, this.asOf) = (book, context, names, asOf ?? context.Today);
+        plans = [.. looked.Select(l => l.Plan)];
+        saysWhoIsOfficial = looked.Any(l => l.Survey.SaysWhoIsOfficial);
+        var findings = new Findings { Letters = plans.Select(p => p.Letters).FirstOrDefault(l => l != Letters.Unicode) };
+        var questions = ImmutableArray<ReadQuestion>.Empty;
+        if (kind == ListKind.Organisations)
+            organisations = new OrganisationReader(book, context, names, this.asOf, findings).Read(plans);
+        else
+        {
+            foreach (var _ in Members(findings)) { }
+            if (findings.NumberWrong.Times is >= 3 and var wrong && wrong * 5 > findings.NumberChecked)
+                throw new UnreadableException(ReadRefusals.SortedByItself(wrong, findings.NumberChecked));
+            questions = Questions.Of([.. looked.Select(l => l.Survey)], plans, findings, names, saysWhoIsOfficial);
+        }
+        var scope = plans.Select(p => p.Scope).Distinct().ToArray() is [var one] && one != context.Scope ? one : (OrganisationId?)null;
+        Head = new ReadHead(kind, null, sheets, scope, asOf, findings.Notes(), questions, [.. plans.SelectMany(p => p.Header.Unused).Distinct()], findings.Skipped, []);
+    }
+
+    public ReadHead Head { get; }
+
+    public IEnumerable<OrganisationLine> Organisations() => organisations;
+
+    public IEnumerable<MemberLine> Members() => Head.Kind == ListKind.Members ? Members(new Findings()) : [];
+
+    public IEnumerable<ListRow> Rows(Func<LinePlace, bool> wanted)
+    {
+        foreach (var plan in plans)
+            foreach (var row in book.Rows(plan.Sheet))
+                if (row.Number > plan.Header.LastRow && wanted(new LinePlace(plan.Name, row.Number)))
+                    yield return new ListRow(new LinePlace(plan.Name, row.Number), plan.Header.Titles, [.. plan.Header.Titles.Select((_, column) => Value(plan, row[column]))]);
+    }
+
+    private static SheetValue Value(SheetPlan plan, in Cell cell) =>
+        cell.Kind == CellKind.Day && Days.OfNumber(cell.Number, cell.Shown) is { Part: KnownPart.Day } day ? (SheetValue)(KnownDay?)day : OldFonts.Decode(cell.Text, plan.Letters);
+
+    private IEnumerable<MemberLine> Members(Findings findings)
+    {
+        var reader = new MemberReader(book, context, names, asOf, saysWhoIsOfficial, findings);
+        return plans.SelectMany(reader.Read);
+    }
+
+    public static IListFile Read(Book book, ListKind kind, ReadContext context)
+    {
+        var names = new OrganisationNames(context.Directory, context.Today, kind == ListKind.Members ? context.Scope : context.Directory.Root);
+        var sheets = ImmutableArray.CreateBuilder<ReadSheet>();
+        var looked = new List<(SheetPlan, Survey)>();
+        var (asOf, otherKind, firstRows) = ((DateOnly?)null, false, ImmutableArray<ImmutableArray<string>>.Empty);
+        for (var sheet = 0; sheet < book.Sheets.Count; sheet++)
+        {
+            var look = new SheetScan(book, sheet, kind, context, names);
+            if (look.IsSecret)
+                throw new UnreadableException(ReadRefusals.Secret);
+            var used = look.Plan is not null && (!book.Sheets[sheet].Hidden || book.Sheets.All(s => s.Hidden));
+            sheets.Add(new ReadSheet(book.Sheets[sheet].Name, used ? look.Plan!.Header.Row : null, book.Sheets[sheet].Hidden));
+            otherKind |= look.IsOtherKind;
+            if (firstRows.IsEmpty && !book.Sheets[sheet].Hidden)
+                firstRows = look.FirstRows;
+            if (!used)
+                continue;
+            asOf ??= look.AsOf;
+            looked.Add((look.Plan!, look.Survey!));
+        }
+        if (looked.Count > 0)
+            return new ListFile(book, kind, context, sheets.ToImmutable(), looked, names, asOf);
+        if (otherKind)
+            return new RefusedFile(kind, kind == ListKind.Members ? ReadRefusals.AreOrganisations : ReadRefusals.AreMembers, sheets.ToImmutable());
+        return firstRows.IsEmpty ? new RefusedFile(kind, ReadRefusals.NoTable, sheets.ToImmutable())
+            : new RefusedFile(kind, kind == ListKind.Members ? ReadRefusals.NoMemberHeader : ReadRefusals.NoOrganisationHeader, sheets.ToImmutable(), firstRows);
+    }
+}

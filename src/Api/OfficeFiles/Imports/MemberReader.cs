@@ -1,0 +1,103 @@
+using System.Collections.Immutable;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Turns the rows of a members' list into lines: finds the headings, sums and signatures between the people.</summary>
+internal sealed class MemberReader(Book book, ReadContext context, OrganisationNames names, DateOnly asOf, bool saysWhoIsOfficial, Findings findings)
+{
+    private readonly Dictionary<ulong, LinePlace> seen = [];
+    private readonly bool skipsHidden = context.Answers.GetValueOrDefault(Questions.HiddenRows) == Questions.Skip;
+
+    public IEnumerable<MemberLine> Read(SheetPlan plan)
+    {
+        var group = new Group(names, plan.Scope);
+        var person = new PersonRowReader(plan, context, names, group, asOf, saysWhoIsOfficial, findings);
+        var merged = new MergedCells(plan.Merges);
+        foreach (var row in book.Rows(plan.Sheet))
+        {
+            if (row.Number <= plan.Header.LastRow)
+                continue;
+            if (row.Number > plan.LastRow || RowWords.IsNumbering(row) || (Alone(plan, row) is { } text && (RowWords.IsSum(text) || group.Open(RowWords.Heading(text)))))
+            {
+                findings.Skipped++;
+                continue;
+            }
+            merged.Fill(row);
+            if (row.Hidden)
+                findings.Hidden.Add("");
+            if (row.Hidden && skipsHidden)
+                continue;
+            findings.Lines++;
+            yield return Once(person.Read(row));
+        }
+    }
+
+    /// <summary>The one text of a row that has nothing else but its number or a count; a sum may have a second text beside it.</summary>
+    private static string? Alone(SheetPlan plan, BookRow row)
+    {
+        var texts = 0;
+        for (var column = 0; column < row.Width; column++)
+            if (row[column].Kind is CellKind.Day or CellKind.Error || (row[column].Kind == CellKind.Text && row[column].Text.Any(char.IsLetter) && ++texts > 2))
+                return null;
+        string? alone = null;
+        texts = 0;
+        for (var column = 0; column < row.Width; column++)
+            if (row[column].Kind == CellKind.Text && plan.Text(row[column]) is var text && !RowWords.IsNumberOrCount(text))
+                (alone, texts) = (alone ?? text, texts + 1);
+        return texts == 1 || (alone is not null && RowWords.IsSum(alone)) ? alone : null;
+    }
+
+    private MemberLine Once(MemberLine line)
+    {
+        if (line.Skipped is not null || line.BirthDate is null || line.Name.Length == 0)
+            return line;
+        if (!seen.TryGetValue(Same.Of(line), out var before))
+        {
+            seen[Same.Of(line)] = line.At;
+            return line;
+        }
+        findings.Twice.Add(before.Sheet == line.At.Sheet ? $"Dòng {line.At.Row} giống hệt dòng {before.Row}" : $"Dòng {line.At} giống hệt dòng {before}");
+        return line with { Skipped = "row-twice" };
+    }
+}
+
+/// <summary>A merged cell holds for all its rows.</summary>
+internal sealed class MergedCells(ILookup<int, Merge> merges)
+{
+    private readonly Dictionary<int, (int LastRow, Cell Cell)> open = [];
+
+    public void Fill(BookRow row)
+    {
+        if (merges.Count == 0)
+            return;
+        foreach (var (column, (last, cell)) in open)
+            if (row.Number <= last && row[column].IsEmpty)
+                row.Set(column, cell);
+        foreach (var merge in merges[row.Number])
+            open[merge.Column] = (merge.LastRow, row[merge.Column]);
+    }
+}
+
+/// <summary>A number for all that a line says, to find the same row again without keeping the rows.</summary>
+internal static class Same
+{
+    public static ulong Of(MemberLine line)
+    {
+        var hash = 14695981039346656037UL;
+        Add(ref hash, line.Name);
+        Add(ref hash, $"{line.BirthDate}|{line.JoinDate}|{line.OfficialDate}|{line.DecisionDate:yyyyMMdd}|{line.Sex}|{line.State}");
+        foreach (var text in (ReadOnlySpan<string?>)[line.CellWords, line.PersonalId, line.CardNumber, line.MemberNumber, line.Email, line.PostWords, line.Ethnicity])
+            Add(ref hash, text);
+        foreach (var cell in line.Cells)
+            hash = (hash ^ (uint)cell.Value) * 1099511628211UL;
+        return hash;
+    }
+
+    private static void Add(ref ulong hash, string? text)
+    {
+        foreach (var letter in text ?? "")
+            hash = (hash ^ letter) * 1099511628211UL;
+        hash = (hash ^ 0xFFFF) * 1099511628211UL;
+    }
+}

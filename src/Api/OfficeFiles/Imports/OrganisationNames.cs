@@ -1,0 +1,114 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Finds organisations by what files call them: a code with or without dots, or a name as people write it.</summary>
+internal sealed class OrganisationNames
+{
+    private readonly OrganisationDirectory directory;
+    private readonly DateOnly on;
+    private readonly Dictionary<string, List<OrganisationId>> byName = [];
+    private readonly Dictionary<string, OrganisationId> byCode = [];
+    private readonly Dictionary<(OrganisationId, string, bool), ImmutableArray<OrganisationId>> found = [];
+
+    private readonly OrganisationId reach;
+
+    /// <param name="reach">nothing outside it is found</param>
+    public OrganisationNames(OrganisationDirectory directory, DateOnly on, OrganisationId reach)
+    {
+        (this.directory, this.on, this.reach) = (directory, on, reach);
+        foreach (var organisation in directory.All.Where(o => o.Dissolved is null || o.Dissolved >= on))
+        {
+            byCode.TryAdd(Code(organisation.Code) ?? organisation.Code, organisation.Id);
+            if (!byName.TryGetValue(Key(organisation.Name), out var same))
+                byName[Key(organisation.Name)] = same = [];
+            same.Add(organisation.Id);
+        }
+    }
+
+    public bool IsCell(OrganisationId organisation) => OrganisationTypes.IsCell(directory.TypeAt(organisation, on));
+
+    public OrganisationId? Above(OrganisationId organisation) => directory.ParentAt(organisation, on);
+
+    public bool IsWithin(OrganisationId organisation, OrganisationId scope)
+    {
+        for (OrganisationId? at = organisation; at is { } a; at = directory.ParentAt(a, on))
+            if (a == scope)
+                return true;
+        return false;
+    }
+
+    public OrganisationId? ByCode(string code, bool number = false) =>
+        byCode.TryGetValue(Code(code, number) ?? code, out var organisation) && IsWithin(organisation, reach) ? organisation : null;
+
+    /// <summary>All of that name in the whole register.</summary>
+    public IReadOnlyList<OrganisationId> Anywhere(string name) => byName.GetValueOrDefault(Key(name)) ?? [];
+
+    /// <summary>All of that name in the scope and below it.</summary>
+    public ImmutableArray<OrganisationId> Within(OrganisationId scope, string name, bool cells)
+    {
+        var key = Key(name);
+        if (found.TryGetValue((scope, key, cells), out var known))
+            return known;
+        var all = byName.GetValueOrDefault(key) ?? byName.GetValueOrDefault($"chi bo {key}") ?? [];
+        ImmutableArray<OrganisationId> within = [.. all.Where(o => (!cells || IsCell(o)) && IsWithin(o, scope) && IsWithin(o, reach))];
+        // "Hùng" and "Hưng" are two names as soon as both are there
+        if (within.Length > 1 && within.Where(o => string.Equals(directory.NameOf(o), name, StringComparison.OrdinalIgnoreCase)).ToImmutableArray() is { Length: > 0 } exact)
+            within = exact;
+        return found[(scope, key, cells)] = within;
+    }
+
+    /// <summary>"ĐẢNG ỦY XÃ MẪU 201" is who leads "Đảng bộ xã Mẫu 201".</summary>
+    public static string Key(string name)
+    {
+        var key = CellText.Key(name);
+        foreach (var (said, meant) in Leading)
+            if (key.StartsWith(said, StringComparison.Ordinal) && (key.Length == said.Length || key[said.Length] == ' '))
+                return meant + key[said.Length..];
+        return key;
+    }
+
+    private static readonly (string Said, string Meant)[] Leading =
+    [
+        ("ban chap hanh dang bo", "dang bo"), ("bch dang bo", "dang bo"), ("ban thuong vu dang uy", "dang bo"), ("dang uy", "dang bo"), ("db", "dang bo"), ("du", "dang bo"),
+        ("tinh uy", "dang bo tinh"), ("thanh uy", "dang bo thanh pho"), ("chi uy chi bo", "chi bo"), ("chi uy", "chi bo"), ("cb", "chi bo"),
+    ];
+
+    /// <summary>Whether a text begins as names of organisations do.</summary>
+    public static bool IsName(string text) => Key(text) is var key && (key.StartsWith("chi bo ", StringComparison.Ordinal) || key.StartsWith("dang bo ", StringComparison.Ordinal));
+
+    /// <summary>
+    /// A code as the register writes it: 52.201.001.000.001. Figures may stand without dots, zeros at the beginning and levels of zeros at the end may be missing.
+    /// Null: no such code.
+    /// </summary>
+    /// <param name="number">the cell held a number: 52.21 was 52.210</param>
+    public static string? Code(string text, bool number = false)
+    {
+        var parts = text.Split('.', ' ', '-');
+        if (!parts.All(p => p.Length > 0 && p.All(char.IsAsciiDigit)))
+            return null;
+        if (parts.Length == 1)
+        {
+            var figures = text.Length % 3 == 1 ? $"0{text}" : text;
+            if (figures is "000")
+                return "000";
+            if (figures.Length is > 14 or < 2 || figures.Length % 3 != 2)
+                return null;
+            parts = [figures[..2], .. figures[2..].Chunk(3).Select(level => new string(level))];
+        }
+        if (parts.Length > 5)
+            return null;
+        var levels = parts.Select((part, level) => level == 0 ? part.PadLeft(2, '0') : number ? part.PadRight(3, '0') : part.PadLeft(3, '0')).ToList();
+        while (levels.Count > 1 && levels[^1] == "000")
+            levels.RemoveAt(levels.Count - 1);
+        return levels.Select((part, level) => part.Length == (level == 0 ? 2 : 3)).All(fits => fits) ? string.Join('.', levels) : null;
+    }
+
+    /// <summary>"Chi bộ thôn 1, Đảng bộ khu Trung tâm xã Mẫu 201": for who has to choose.</summary>
+    public Text Told(OrganisationId organisation) => directory.ParentAt(organisation, on) is { } above
+        ? new Text($"{directory.NameOf(organisation)}, {directory.NameOf(above)}", $"{directory.NameOf(organisation, true)}, {directory.NameOf(above, true)}")
+        : new Text(directory.NameOf(organisation), directory.NameOf(organisation, true));
+
+}

@@ -1,0 +1,73 @@
+using System.Collections.Frozen;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>What lists say of an organisation in words, as the ids of the register.</summary>
+internal static class OrganisationWords
+{
+    /// <summary>208-QĐ/TW.</summary>
+    private static readonly DateOnly CommuneIsGrassroots = new(2026, 7, 26);
+
+    private static readonly FrozenDictionary<string, string> Types = OrganisationTypes.All.ToFrozenDictionary(type => CellText.Key(OrganisationTypes.NameOf(type)));
+
+    // stay small in a name that was all in capitals
+    private static readonly FrozenSet<string> Common =
+        "bộ xã phường thị trấn tỉnh thành phố quận huyện đặc khu thôn bản làng ấp buôn tổ dân trường tiểu học trung cơ sở phổ thông mầm non công an quân sự trạm y tế khối quan doanh nghiệp và trực thuộc ủy ban nhân văn phòng"
+            .Split(' ').ToFrozenSet();
+
+    public static string? Type(string text) => Types.GetValueOrDefault(CellText.Key(text));
+
+    /// <summary>
+    /// The type that a name tells. The ladder of 26-7-2026 has the commune's committee as the grassroots; a list of an earlier day means the one before,
+    /// where it stood directly above the grassroots.
+    /// </summary>
+    public static string TypeByName(string name, string? parent, DateOnly asOf)
+    {
+        var isCell = OrganisationNames.Key(name).StartsWith("chi bo", StringComparison.Ordinal);
+        if (parent is null)
+            return OrganisationTypes.Province;
+        if (asOf < CommuneIsGrassroots)
+            return parent switch
+            {
+                OrganisationTypes.Province => isCell ? OrganisationTypes.GrassrootsCell : OrganisationTypes.DirectSuperior,
+                OrganisationTypes.DirectSuperior => isCell ? OrganisationTypes.GrassrootsCell : OrganisationTypes.GrassrootsCommittee,
+                _ => isCell ? OrganisationTypes.Cell : OrganisationTypes.SectionalCommittee,
+            };
+        if (parent == OrganisationTypes.Province)
+            return isCell ? OrganisationTypes.GrassrootsCell : OrganisationTypes.GrassrootsCommittee;
+        return isCell ? OrganisationTypes.Cell : OrganisationTypes.SubGrassrootsCommittee;
+    }
+
+    public static string? Area(string text) => CellText.Key(text) switch
+    {
+        "do thi" or "thanh thi" => "urban",
+        "nong thon" or "dong bang" => "rural",
+        "mien nui" or "vung cao" => "mountain",
+        _ => null,
+    };
+
+    /// <summary>Null when one of them is unknown.</summary>
+    public static string[]? Flags(string text)
+    {
+        var flags = text.Split(',', ';', '\n').Select(flag => CellText.Key(flag) switch
+        {
+            "dong bao dan toc thieu so" or "dan toc thieu so" or "dtts" or "vung dong bao dan toc thieu so" => OrganisationFlags.EthnicMinority,
+            "bien gioi" or "xa bien gioi" => OrganisationFlags.Border,
+            _ => null,
+        }).ToArray();
+        return flags.Contains(null) ? null : [.. flags.OfType<string>()];
+    }
+
+    /// <summary>"ĐẢNG BỘ XÃ MẪU 201" → "Đảng bộ xã Mẫu 201".</summary>
+    public static string FromCapitals(string name, Letters letters = Letters.Unicode)
+    {
+        if (CellText.FromCapitals(name, letters) is not { } written)
+            return name;
+        var words = written.Split(' ');
+        for (var i = 1; i < words.Length; i++)
+            if (Common.Contains(words[i].ToLowerInvariant()))
+                words[i] = words[i].ToLowerInvariant();
+        return string.Join(' ', words);
+    }
+}

@@ -1,0 +1,223 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>Reads one person out of a row.</summary>
+internal sealed class PersonRowReader(SheetPlan plan, ReadContext context, OrganisationNames names, Group group, DateOnly asOf, bool saysWhoIsOfficial, Findings findings)
+{
+    private readonly Header header = plan.Header;
+    private readonly bool exchanges = context.Answers.GetValueOrDefault(Questions.DayMonth) != Questions.Keep;
+    private readonly bool areAges = context.Answers.GetValueOrDefault(Questions.AgeOrYear) == Questions.Age;
+    private readonly bool leavesOpen = context.Answers.GetValueOrDefault(Questions.OfficialUnknown) == Questions.Leave;
+    private readonly ImmutableArray<OrganisationId> ofSheet = plan.TitleCells.IsEmpty ? names.Within(plan.Scope, plan.Name, cells: true) : plan.TitleCells;
+    private readonly ImmutableArray<LineFault>.Builder faults = ImmutableArray.CreateBuilder<LineFault>();
+    private BookRow row = new();
+
+    public MemberLine Read(BookRow read)
+    {
+        row = read;
+        faults.Clear();
+        foreach (var column in header.Columns.Values)
+            if (row[column].Kind == CellKind.Error)
+                findings.FormulaErrors.Add($"{plan.Name}!{XlsxBook.Letters(column)}{row.Number}");
+        var name = Name();
+        if (name.Length == 0)
+            Fault("no-name", "name", "Thiếu họ và tên.", "The name is missing.");
+        var (birth, sex) = Birth();
+        var (cells, words) = Cells(name);
+        var joined = DaysOf(Field.JoinDate, "joinDate");
+        var official = DaysOf(Field.OfficialDate, "officialDate") is { Length: > 0 } told ? told[^1] : joined.Length > 1 ? joined[^1] : (KnownDay?)null;
+        KnownDay? join = joined.Length > 0 ? joined[0] : null;
+        if (join is { Part: not KnownPart.Day })
+            findings.PartialJoin.Add(name);
+        var (state, marks, gone) = State(join, official);
+        var post = Post(cells);
+        var line = new MemberLine(new LinePlace(plan.Name, row.Number), name, birth, cells)
+        {
+            CellWords = words, Sex = sex, JoinDate = join, OfficialDate = official, State = state, Marks = marks,
+            DecisionDate = DaysOf(Field.DecisionDate, "decisionDate") is [{ Part: KnownPart.Day } decided, ..] ? decided.First : null,
+            Ethnicity = Text(Field.Ethnicity) is { } people ? MemberWords.Ethnicity(people) : null,
+            PersonalId = Number(Field.PersonalId, "personalId", MemberNumbers.Personal, findings.PersonalZeros, birth, sex),
+            CardNumber = Number(Field.CardNumber, "cardNumber", MemberNumbers.Card, findings.CardZeros),
+            MemberNumber = Text(Field.MemberNumber), Email = Email(),
+            Post = post?.Role, PostAt = post?.At, PostWords = Text(Field.Post),
+            Skipped = Examples.IsOne(name) ? "example" : gone ? "gone" : null,
+        };
+        return line with { Faults = faults.ToImmutable() };
+    }
+
+    private string Name()
+    {
+        var name = Text(Field.Name) ?? $"{Text(Field.FamilyName)} {Text(Field.GivenName)}".Trim();
+        if (plan.Letters != Letters.Unicode && name.Any(letter => letter > '~'))
+            findings.OldFont.Add(CellText.FromCapitals(name, plan.Letters) ?? name);
+        if (CellText.FromCapitals(name, plan.Letters) is not { } written)
+            return name.Any(char.IsUpper) ? name : PersonNames.Capitalised(name);
+        findings.Capitals.Add(written);
+        return written;
+    }
+
+    private (KnownDay?, string? Sex) Birth()
+    {
+        var sex = Text(Field.Sex) is { } said ? MemberWords.Sex(said) : null;
+        var days = ImmutableArray<KnownDay>.Empty;
+        foreach (var (field, meant) in ((Field, string)[])[(Field.Female, "female"), (Field.Male, "male")])
+        {
+            if (Text(field) is not { } text)
+                continue;
+            sex ??= meant;
+            if (Cell(field).Kind == CellKind.Day || !MemberWords.IsMark(text))
+                days = DaysOf(field, "birthDate");
+        }
+        if (sex is null && plan.MarksWomen)
+            sex = "male";
+        if (days.IsEmpty)
+            days = DaysOf(Field.BirthDate, "birthDate");
+        if (days.IsEmpty)
+        {
+            if (!faults.Any(f => f.Field == "birthDate"))
+                Fault("no-birth-date", "birthDate", "Thiếu ngày sinh.", "The date of birth is missing.");
+            return (null, sex);
+        }
+        if (days[0].First > context.Today)
+        {
+            Fault("no-such-day", "birthDate", $"Ngày sinh {days[0]} chưa đến.", $"The date of birth {days[0]} is still to come.");
+            return (null, sex);
+        }
+        if (days[0].Part != KnownPart.Day)
+            findings.PartialBirth.Add("");
+        return (days[0], sex);
+    }
+
+    private (ImmutableArray<OrganisationId>, string? Words) Cells(string name)
+    {
+        var (code, said) = (Text(Field.CellCode), Text(Field.Cell));
+        if (code is not null && names.ByCode(code, Cell(Field.CellCode).Kind == CellKind.Number) is { } known && names.IsCell(known))
+            return ([known], said ?? code);
+        // some write the code where the name belongs
+        if (said is not null && names.ByCode(said) is { } coded && names.IsCell(coded))
+            return ([coded], said);
+        var words = said ?? (code is null ? group.Words ?? plan.TitleWords : null);
+        var found = said is not null ? group.Find(said) : code is not null ? [] : group.Words is not null ? group.Cells : ofSheet.IsEmpty && names.IsCell(plan.Scope) ? [plan.Scope] : ofSheet;
+        if (found.IsEmpty)
+        {
+            var told = string.Join(" ", new[] { code, words }.OfType<string>());
+            if (told.Length == 0)
+                Fault("unknown-cell", "cell", "Không rõ thuộc chi bộ nào.", "The cell is not told.");
+            else
+                Fault("unknown-cell", "cell", $"Không tìm thấy chi bộ “{told}”.", $"No cell “{told}” was found.");
+        }
+        if (found.Length < 2)
+            return (found, words ?? code);
+        var key = OrganisationNames.Key(words ?? plan.Name);
+        if (context.Answers.TryGetValue(Questions.CellAmbiguous + key, out var answer) && found.Where(c => c.ToString() == answer).ToArray() is [var chosen])
+            found = [chosen];
+        findings.AddAmbiguous(key, words ?? plan.Name, found);
+        return (found, words);
+    }
+
+    private (string? State, ImmutableArray<string> Marks, bool Gone) State(KnownDay? joined, KnownDay? official)
+    {
+        var (state, marks, gone) = ((string?)null, ImmutableArray<string>.Empty, false);
+        if (Text(Field.State) is { } text)
+        {
+            if (MemberWords.State(text) is { } known)
+                (state, marks, gone) = known;
+            else
+                Fault("unknown-state", "state", $"Không hiểu trạng thái “{text}”.", $"The state “{text}” is not understood.");
+        }
+        state ??= group.State ?? (official is not null && !gone ? MemberStates.Official : null);
+        if (state is not null || gone || joined is not { } join)
+            return (state, marks, gone);
+        var isOld = join.Last <= asOf.AddMonths(-12);
+        if (!saysWhoIsOfficial)
+        {
+            if (!isOld)
+                findings.Probationers++;
+            return (leavesOpen ? null : isOld ? MemberStates.Official : MemberStates.Probationary, marks, false);
+        }
+        // an empty official date means a probationer only as long as he can be one
+        if (join.Last > asOf.AddMonths(-24))
+            return (MemberStates.Probationary, marks, false);
+        Fault("unknown-state", "state", "Không ghi ngày chính thức, cũng không ghi là dự bị.", "Neither an official date nor probation is told.");
+        return (null, marks, false);
+    }
+
+    private (string Role, OrganisationId At)? Post(ImmutableArray<OrganisationId> cells)
+    {
+        if (Text(Field.Post) is not { } text || MemberWords.IsNoPost(text))
+            return null;
+        if (MemberWords.Post(text, context.Directory.Roles) is not var (role, ofCommittee))
+            Fault("unknown-post", "post", $"Không hiểu chức vụ “{text}”.", $"The post “{text}” is not understood.");
+        else if (cells is [var cell] && (ofCommittee ? names.Above(cell) : cell) is { } at)
+            return (role, at);
+        return null;
+    }
+
+    private delegate (string? Value, NumberState State) ReadNumber(in Cell cell, string text);
+
+    private string? Number(Field field, string id, ReadNumber read, Count zeros, KnownDay? birth = null, string? sex = null)
+    {
+        if (Text(field) is not { } text)
+            return null;
+        var (value, state) = read(Cell(field), text);
+        if (state == NumberState.ZerosRestored)
+            zeros.Add(value!);
+        else if (state == NumberState.Cut)
+            findings.CutNumbers.Add(text);
+        else if (state == NumberState.OldCard)
+            findings.OldCards.Add(text);
+        else if (state == NumberState.Wrong)
+            Fault("wrong-number", id, $"“{text}” không đủ số.", $"“{text}” has a wrong number of figures.");
+        if (field == Field.PersonalId && value is not null && birth is { } born)
+        {
+            findings.NumberChecked++;
+            if (!MemberNumbers.Fits(value, born, sex))
+                findings.NumberWrong.Add(new LinePlace(plan.Name, row.Number).ToString());
+        }
+        return value;
+    }
+
+    private string? Email()
+    {
+        if (Text(Field.Email) is not { } text || (text.IndexOf('@', StringComparison.Ordinal) is > 0 and var at && at == text.LastIndexOf('@') && at < text.Length - 1 && !text.Contains(' ', StringComparison.Ordinal)))
+            return Text(Field.Email);
+        Fault("wrong-address", "email", $"“{text}” không phải là địa chỉ thư.", $"“{text}” is no mail address.");
+        return null;
+    }
+
+    /// <summary>The days of a cell, the earliest first; a fault when there is something else.</summary>
+    private ImmutableArray<KnownDay> DaysOf(Field field, string id)
+    {
+        if (Text(field) is not { } text)
+            return [];
+        var cell = Cell(field);
+        if (cell.Kind == CellKind.Day)
+        {
+            if (Days.OfNumber(cell.Number, cell.Shown) is { } day)
+                return [exchanges && plan.Exchanged.Contains(header[field]) ? Days.Exchanged(day) ?? day : day];
+        }
+        else if (areAges && plan.TwoFigures.Contains(header[field]))
+            return [new KnownDay(new DateOnly(asOf.Year - int.Parse(text, CultureInfo.InvariantCulture), 1, 1), KnownPart.Year)];
+        else if (exchanges && plan.MonthFirst.Contains(header[field]) && (Days.MonthFirst(text, context.Today) ?? (Days.Of(text, context.Today) is [var read] ? Days.Exchanged(read) : null)) is { } exchanged)
+            return [exchanged];
+        else if (Days.Of(text, context.Today) is { } days)
+            return days.Sort((a, b) => a.First.CompareTo(b.First));
+        Fault("no-such-day", id, $"{text} không phải là ngày.", $"{text} is no date.");
+        return [];
+    }
+
+    private Cell Cell(Field field) => header[field] is >= 0 and var column ? row[column] : default;
+
+    /// <summary>Null: the cell is empty, or a formula found nothing.</summary>
+    private string? Text(Field field)
+    {
+        var cell = Cell(field);
+        return cell.Kind is CellKind.Empty or CellKind.Error ? null : plan.Text(cell) is { Length: > 0 } text and not "-" ? text : null;
+    }
+
+    private void Fault(string code, string field, string vi, string en) => faults.Add(new LineFault(code, field, new Text(vi, en)));
+}

@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>The first look at a sheet, from its title to its last row.</summary>
+internal sealed class SheetScan
+{
+    private const int ShownRows = 15, AskedNames = 200;
+
+    public SheetScan(Book book, int sheet, ListKind kind, ReadContext context, OrganisationNames names)
+    {
+        var top = new List<BookRow>();
+        var known = false;
+        foreach (var row in book.Rows(sheet))
+        {
+            if (!known && top.Count < AskedNames)
+            {
+                top.Add(row.Copy());
+                continue;
+            }
+            if (!known)
+                Begin();
+            known = true;
+            if (Plan is null)
+                break;
+            Survey!.Look(row);
+            if (Survey.Rows > ListFiles.MaxRows)
+                throw new UnreadableException(ReadRefusals.TooManyRows);
+        }
+        if (!known)
+            Begin();
+        Survey?.End(book.Merges(sheet));
+        IsSecret |= TitleRows.IsSecret([book.PageHeader(sheet)]);
+
+        void Begin()
+        {
+            var first = top.TakeWhile((row, i) => i < Headers.SearchedRows).ToList();
+            var header = Headers.Find(first, kind, context.HeaderRow);
+            var letters = header?.Letters ?? Letters.Unicode;
+            var titles = top.TakeWhile(row => row.Number < (header?.Row ?? int.MaxValue)).Take(Headers.SearchedRows).SelectMany(row => Texts(row, letters)).ToList();
+            IsSecret = TitleRows.IsSecret(titles);
+            FirstRows = [.. top.Take(ShownRows).Select(row => Enumerable.Range(0, row.Width).Select(column => CellText.Clean(row[column].Text)).ToImmutableArray())];
+            if (header is null)
+            {
+                IsOtherKind = Headers.Find(first, kind == ListKind.Members ? ListKind.Organisations : ListKind.Members) is not null;
+                return;
+            }
+            var below = top.Where(row => row.Number > header.LastRow).ToList();
+            if (letters == Letters.Unicode)
+                letters = OldFonts.Of([.. below.Select(row => row[header[Field.Name] >= 0 ? header[Field.Name] : header[Field.FamilyName]].Text).Where(text => text.Length > 0)]);
+            var (scope, cells, words) = TitleRows.Scope(titles, names, context.Scope);
+            AsOf = TitleRows.AsOf(titles, context.Today);
+            Plan = new SheetPlan(sheet, book.Sheets[sheet].Name, header, letters, scope, cells, words);
+            Survey = new Survey(Plan, context.Today);
+            foreach (var row in below)
+                Survey.Look(row);
+        }
+    }
+
+    /// <summary>Null: no header was found.</summary>
+    public SheetPlan? Plan { get; private set; }
+    public Survey? Survey { get; private set; }
+    public DateOnly? AsOf { get; private set; }
+    public bool IsSecret { get; private set; }
+    /// <summary>It has the header of the other list.</summary>
+    public bool IsOtherKind { get; private set; }
+    public ImmutableArray<ImmutableArray<string>> FirstRows { get; private set; } = [];
+
+    private static IEnumerable<string> Texts(BookRow row, Letters letters) =>
+        Enumerable.Range(0, row.Width).Where(column => row[column].Kind == CellKind.Text).Select(column => CellText.Clean(OldFonts.Decode(row[column].Text, letters)));
+}

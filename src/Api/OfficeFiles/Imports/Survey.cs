@@ -1,0 +1,141 @@
+using System.Collections.Immutable;
+using Procedures.Organisations;
+
+namespace Procedures.Api.OfficeFiles.Imports;
+
+/// <summary>What the first look at a sheet found: its header, whose list it is, where the people end, and what its columns have in common.</summary>
+internal sealed record SheetPlan(int Sheet, string Name, Header Header, Letters Letters, OrganisationId Scope, ImmutableArray<OrganisationId> TitleCells, string? TitleWords)
+{
+    /// <summary>The last row with a day in it; what follows is the signature.</summary>
+    public int LastRow { get; set; }
+    /// <summary>Columns where Excel may have taken the day for the month.</summary>
+    public HashSet<int> Exchanged { get; } = [];
+    /// <summary>Columns of texts that have the month before the day.</summary>
+    public HashSet<int> MonthFirst { get; } = [];
+    /// <summary>Columns of two figures: years of birth, or ages.</summary>
+    public HashSet<int> TwoFigures { get; } = [];
+    public bool MarksWomen { get; set; }
+    public ILookup<int, Merge> Merges { get; set; } = Array.Empty<Merge>().ToLookup(m => m.Row);
+
+    public string Text(in Cell cell) => cell.Raw is null ? "" : CellText.Clean(OldFonts.Decode(cell.Raw, Letters));
+}
+
+/// <summary>The first look at the rows below a header: what only the whole column tells.</summary>
+internal sealed class Survey(SheetPlan plan, DateOnly today)
+{
+    private sealed class DayColumn
+    {
+        public int Swappable, Differing, OtherDays, SureTexts, OtherTexts, MonthFirst, TwoFigures, Filled;
+        public (string Name, KnownDay Day, Field Field)? Example, TextExample;
+    }
+
+    private readonly Dictionary<int, DayColumn> columns = [];
+
+    public int ExchangedCells { get; private set; }
+    public (string Name, KnownDay Day, Field Field)? Example { get; private set; }
+    public bool SaysWhoIsOfficial { get; private set; }
+    public int Rows { get; private set; }
+
+    private static readonly Field[] DayFields = [Field.BirthDate, Field.Male, Field.Female, Field.JoinDate, Field.OfficialDate, Field.DecisionDate];
+
+    public void Look(BookRow row)
+    {
+        Rows++;
+        var header = plan.Header;
+        var (filled, digits, worded) = (0, false, false);
+        for (var column = 0; column < row.Width; column++)
+            filled += row[column].IsEmpty ? 0 : 1;
+        var name = plan.Text(row[header[Field.Name] >= 0 ? header[Field.Name] : Math.Max(0, header[Field.GivenName])]);
+        foreach (var field in DayFields)
+        {
+            if (header[field] is not (>= 0 and var column) || row[column] is not { IsEmpty: false, Kind: not CellKind.Error } cell)
+                continue;
+            var text = cell.Kind == CellKind.Day ? "" : plan.Text(cell);
+            if (field == Field.Female && cell.Kind != CellKind.Day && MemberWords.IsMark(text))
+            {
+                plan.MarksWomen = true;
+                continue;
+            }
+            var isDay = Count(column, cell, text, field, name);
+            worded |= isDay && text.Any(char.IsLetter);
+            digits |= (isDay && !text.Any(char.IsLetter)) || (text.Count(char.IsAsciiDigit) >= 4 && !text.Any(char.IsLetter));
+            SaysWhoIsOfficial |= isDay && field == Field.OfficialDate;
+        }
+        if (header[Field.State] is >= 0 and var state && !row[state].IsEmpty)
+            SaysWhoIsOfficial |= MemberWords.State(plan.Text(row[state])) is { State: not null };
+        // the last of a list may lack his days; his number in it goes on all the same
+        var goesOn = plan.LastRow == row.Number - 1 && plan.LastRow > header.LastRow && name.Length > 0
+            && header[Field.Order] is >= 0 and var order && int.TryParse(row[order].Text, out _) && !OrganisationNames.IsName(name) && !RowWords.IsSum(name);
+        if ((digits && (name.Length > 0 || filled > 2)) || (worded && filled > 2) || goesOn)
+            plan.LastRow = row.Number;
+    }
+
+    private bool Count(int number, in Cell cell, string text, Field field, string name)
+    {
+        if (!columns.TryGetValue(number, out var column))
+            columns[number] = column = new DayColumn();
+        column.Filled++;
+        if (text.Length == 2 && text.All(char.IsAsciiDigit))
+            column.TwoFigures++;
+        ImmutableArray<KnownDay>? days = cell.Kind == CellKind.Day ? Days.OfNumber(cell.Number, cell.Shown) is { } known ? [known] : null : Days.Of(text, today);
+        if (days is not [var day, ..])
+        {
+            if (cell.Kind == CellKind.Day || Days.MonthFirst(text, today) is null)
+                return false;
+            column.MonthFirst++;
+            return true;
+        }
+        SaysWhoIsOfficial |= field == Field.JoinDate && days.Value.Length > 1;
+        if (day.Part != KnownPart.Day)
+            return true;
+        if (cell.Kind != CellKind.Day)
+        {
+            // what could not be a month when it was typed stayed text
+            if (day.First.Day > 12)
+                column.SureTexts++;
+            else if (text.Any(letter => !char.IsAsciiDigit(letter)))
+            {
+                column.OtherTexts++;
+                if (day.First.Day != day.First.Month)
+                    column.TextExample ??= (name, day, field);
+            }
+        }
+        else if (day.First.Day > 12)
+            column.OtherDays++;
+        else
+        {
+            column.Swappable++;
+            if (day.First.Day == day.First.Month)
+                return true;
+            column.Differing++;
+            column.Example ??= (name, day, field);
+        }
+        return true;
+    }
+
+    public void End(IReadOnlyList<Merge> merges)
+    {
+        plan.Merges = merges.Where(m => m.LastRow > m.Row && m.Row > plan.Header.LastRow).ToLookup(m => m.Row);
+        foreach (var (number, column) in columns)
+        {
+            if (column is { OtherDays: 0, OtherTexts: 0, Swappable: >= 3, SureTexts: >= 3, Differing: > 0 })
+            {
+                plan.Exchanged.Add(number);
+                ExchangedCells += column.Differing;
+                // a birth date says most to who has to answer
+                if (Example is null || (column.Example!.Value.Field <= Field.Female && Example.Value.Field > Field.Female))
+                    Example = column.Example;
+            }
+            // what Excel could read the other way round became a day there, the rest stayed text
+            if (column is { SureTexts: 0, OtherDays: 0, MonthFirst: >= 3 })
+            {
+                plan.MonthFirst.Add(number);
+                plan.Exchanged.Add(number);
+                ExchangedCells += column.MonthFirst + column.OtherTexts + column.Differing;
+                Example ??= column.TextExample ?? column.Example;
+            }
+            if (column.TwoFigures == column.Filled && (number == plan.Header[Field.BirthDate] || number == plan.Header[Field.Male] || number == plan.Header[Field.Female]))
+                plan.TwoFigures.Add(number);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using AngleSharp.Html.Parser;
+using DocumentFormat.OpenXml;
+using DocumentFormat.OpenXml.Packaging;
+using W = DocumentFormat.OpenXml.Wordprocessing;
+
+namespace Procedures.Api.OfficeFiles.Word;
+
+/// <summary>One paper of a file.</summary>
+/// <param name="Html">as its template printed it</param>
+/// <param name="Code">the picture of the code that leads to its step; null: it has none</param>
+/// <param name="IsAcross">the sheet lies across</param>
+internal readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsAcross = false)
+{
+    /// <summary>The papers of a page, each an article of the class <c>paper</c>; a <c>register</c> lies across.</summary>
+    public static IReadOnlyList<WordPaper> On(string page) =>
+        [.. new HtmlParser().ParseDocument(page).QuerySelectorAll("article.paper").Select(paper => new WordPaper(paper.InnerHtml, IsAcross: paper.ClassList.Contains("register")))];
+}
+
+/// <summary>Printed papers as a Word file, to be worked on, in the layout of the Party: the words are those of the printed page, from the same template. It names no author.</summary>
+internal static class WordFile
+{
+    /// <param name="to">reads, writes and seeks</param>
+    public static void Write(Stream to, string html, string title) => Write(to, [new WordPaper(html)], title);
+
+    /// <summary>Each paper begins on a page of its own and counts its pages from 1.</summary>
+    public static void Write(Stream to, IReadOnlyList<WordPaper> papers, string title)
+    {
+        using var file = WordprocessingDocument.Create(to, WordprocessingDocumentType.Document);
+        file.PackageProperties.Title = title;
+        var document = file.AddMainDocumentPart();
+        document.AddNewPart<StyleDefinitionsPart>("styles").Styles = WordStyles.All();
+        document.AddNewPart<DocumentSettingsPart>("settings").Settings = Settings();
+        var margins = new WordMargins(document);
+        var lists = new WordLists();
+        using (var body = OpenXmlWriter.Create(document))
+        {
+            body.WriteStartElement(new W.Document());
+            body.WriteStartElement(new W.Body());
+            foreach (var (at, paper) in papers.Index())
+            {
+                foreach (var block in new WordBlocks(lists, paper.IsAcross ? SheetLayout.AcrossBooks : SheetLayout.Across).In(new HtmlParser().ParseDocument(paper.Html).Body!, WordStyles.Body)) block.WriteTo(body);
+                var section = margins.Of(paper);
+                // all papers but the last end with a paragraph that says how their pages are
+                if (at == papers.Count - 1) body.WriteElement(section);
+                else body.WriteElement(Ending(section));
+            }
+            body.WriteEndElement();
+            body.WriteEndElement();
+        }
+        lists.WriteTo(document);
+    }
+
+    private static W.Paragraph Ending(W.SectionProperties section)
+    {
+        var last = WordLine.Empty(WordStyles.Between);
+        last.ParagraphProperties!.SectionProperties = section;
+        return last;
+    }
+
+    /// <summary>Lines that end early are not stretched; the file is of today's Word.</summary>
+    private static W.Settings Settings() => new(new W.Compatibility(
+        new W.DoNotExpandShiftReturn(), new W.CompatibilitySetting { Name = W.CompatSettingNameValues.CompatibilityMode, Uri = "http://schemas.microsoft.com/office/word", Val = "15" }));
+}

@@ -1,0 +1,118 @@
+using System.Text;
+using System.Xml;
+using AngleSharp.Dom;
+using DocumentFormat.OpenXml;
+using W = DocumentFormat.OpenXml.Wordprocessing;
+
+namespace Procedures.Api.OfficeFiles.Word;
+
+/// <summary>The words of one paragraph, with white space as a browser shows it: much of it is one space, at the ends it is none.</summary>
+internal sealed class WordLine
+{
+    /// <summary>Room for a figure that is written by hand.</summary>
+    private const int Gap = 8;
+    private const char Unbroken = '\u00a0';
+
+    private readonly List<OpenXmlElement> runs = [];
+    private readonly StringBuilder words = new();
+    private Face face, spaced;
+    private bool begun, space;
+    private int breaks;
+
+    public bool IsEmpty => runs.Count == 0 && words.Length == 0;
+
+    public WordLine Add(INode node, Face around)
+    {
+        if (node is IText text) Add(text.Data, around);
+        else if (node is IElement element)
+        {
+            var within = around.Within(element);
+            if (element.LocalName == "br") Break();
+            else if (element.ClassList.Contains("gap")) Add(new string(Unbroken, Gap), within);
+            else if (element.ClassList.Contains("typed")) Ask(element.TextContent.Trim());
+            else
+                foreach (var child in element.ChildNodes) Add(child, within);
+        }
+        return this;
+    }
+
+    /// <summary>The paragraph; null where a browser shows none.</summary>
+    public W.Paragraph? InStyle(string style)
+    {
+        End();
+        if (runs.Count == 0) return null;
+        var paragraph = new W.Paragraph(Styled(style));
+        paragraph.Append(runs);
+        return paragraph;
+    }
+
+    public static W.Paragraph Empty(string style) => new(Styled(style));
+
+    private static W.ParagraphProperties Styled(string style) => new() { ParagraphStyleId = style == WordStyles.Body ? null : new W.ParagraphStyleId { Val = style } };
+
+    private void Add(string text, Face within)
+    {
+        // half an emoji, and signs that no file of this kind can hold, are left out
+        foreach (var letter in text.EnumerateRunes())
+            if (letter.Value == '\n' && within.KeepsLines) Break();
+            else if (letter.Value is ' ' or '\t' or '\n' or '\r' or '\f')
+            {
+                if (begun && !space) (space, spaced) = (true, within);
+            }
+            else if (!letter.IsBmp || letter != Rune.ReplacementChar && XmlConvert.IsXmlChar((char)letter.Value)) Put(letter, within);
+    }
+
+    private void Break()
+    {
+        breaks++;
+        (begun, space) = (false, false);
+    }
+
+    private void Put(Rune letter, Face within)
+    {
+        Begin();
+        Write(letter, within);
+    }
+
+    /// <summary>What stands between this and the words before it shows only now: at the end of a paragraph it is nothing.</summary>
+    private void Begin()
+    {
+        for (; breaks > 0; breaks--)
+        {
+            End();
+            runs.Add(new W.Run(new W.Break()));
+        }
+        if (space) Write(new Rune(' '), spaced);
+        (begun, space) = (true, false);
+    }
+
+    private void Write(Rune letter, Face within)
+    {
+        if (within != face)
+        {
+            End();
+            face = within;
+        }
+        Span<char> units = stackalloc char[2];
+        words.Append(units[..letter.EncodeToUtf16(units)]);
+    }
+
+    private void End()
+    {
+        if (words.Length == 0) return;
+        var run = new W.Run { RunProperties = face.Properties };
+        run.Append(new W.Text(words.ToString()) { Space = SpaceProcessingModeValues.Preserve });
+        runs.Add(run);
+        words.Clear();
+    }
+
+    /// <summary>A field to type in: its prompt goes with the first letter.</summary>
+    private void Ask(string prompt)
+    {
+        Begin();
+        End();
+        runs.Add(new W.SdtRun(
+            new W.SdtProperties(new W.SdtAlias { Val = prompt }, new W.ShowingPlaceholder(), new W.SdtContentText { MultiLine = true }),
+            new W.SdtContentRun(new W.Run(new W.RunProperties { RunStyle = new W.RunStyle { Val = WordStyles.Typed } }, new W.Text(prompt) { Space = SpaceProcessingModeValues.Preserve }))));
+    }
+}

@@ -1,0 +1,115 @@
+using System.Net.Http.Headers;
+using System.Security.Claims;
+using System.Text;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.OpenIdConnect;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Access;
+using Procedures.Api.Storage.Access;
+
+namespace Procedures.Api.Portal.Access;
+
+/// <summary>What is ours in a sign-in at the identity provider: whose answer is taken, who somebody is here, and where he lands.</summary>
+internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration configuration, ILogger<OpenIdConnectAnswers> log) : OpenIdConnectEvents
+{
+    /// <summary>The one token that is kept, to sign out with.</summary>
+    public const string IdToken = OpenIdConnectParameterNames.IdToken;
+
+    /// <summary>RFC 9207: an answer from another provider (mix-up) is refused before its code is spent.</summary>
+    public override async Task MessageReceived(MessageReceivedContext context)
+    {
+        var provider = await ProviderAsync(context);
+        var issuer = context.ProtocolMessage.Iss;
+        if (string.IsNullOrEmpty(issuer) ? provider.AuthorizationResponseIssParameterSupported : issuer != provider.Issuer) context.Fail("The answer names another issuer.");
+    }
+
+    /// <summary>The package sends the client's secret in the form. Where the provider takes it in the header, as it must unless it says otherwise, it goes there.</summary>
+    public override async Task AuthorizationCodeReceived(AuthorizationCodeReceivedContext context)
+    {
+        var provider = await ProviderAsync(context);
+        var methods = provider.TokenEndpointAuthMethodsSupported;
+        if (methods.Count > 0 && !methods.Contains("client_secret_basic")) return;
+        var form = context.TokenEndpointRequest!.Parameters.Where(field => field.Key is not ("client_id" or "client_secret"));
+        var pair = Uri.EscapeDataString(context.Options.ClientId!) + ":" + Uri.EscapeDataString(context.Options.ClientSecret!);
+        using var request = new HttpRequestMessage(HttpMethod.Post, provider.TokenEndpoint) { Content = new FormUrlEncodedContent(form) };
+        request.Headers.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(pair)));
+        using var answer = await context.Backchannel.SendAsync(request, context.HttpContext.RequestAborted);
+        // the body of a refusal may hold secrets
+        if (answer.IsSuccessStatusCode) context.HandleCodeRedemption(new OpenIdConnectMessage(await answer.Content.ReadAsStringAsync(context.HttpContext.RequestAborted)));
+        else context.Fail($"The token endpoint answered {(int)answer.StatusCode}.");
+    }
+
+    public override async Task TokenValidated(TokenValidatedContext context)
+    {
+        var token = context.SecurityToken;
+        // the package would take an unsigned token from the token endpoint
+        if (!OpenIdConnectRegistration.Asymmetric.Contains(token.SignatureAlgorithm))
+        {
+            context.Fail("The id_token is not signed by a key of the provider.");
+            return;
+        }
+        // the package looks at the nonce later, and not at all where the code was redeemed here
+        context.Options.ProtocolValidator.ValidateTokenResponse(new OpenIdConnectProtocolValidationContext
+        {
+            ClientId = context.Options.ClientId, Nonce = context.Nonce, ValidatedIdToken = token, ProtocolMessage = context.TokenEndpointResponse,
+        });
+        context.Properties!.StoreTokens([new AuthenticationToken { Name = IdToken, Value = context.TokenEndpointResponse!.IdToken }]);
+
+        // by issuer and subject alone: e-mail addresses change hands
+        var account = await accounts.FindAsync(token.Issuer, token.Subject, context.HttpContext.RequestAborted);
+        if (account is { Enabled: true }) context.Principal = SignIns.Principal(account with { OneTime = false });
+        else if (account is not null) context.Fail("The account is disabled here.");
+        else await AskAsync(context, new NewcomerFromProvider(token.Issuer, token.Subject, context.Principal!.FindFirstValue(configuration["OpenIdConnect:NameClaim"] ?? AccountClaims.Name)));
+    }
+
+    /// <summary>Somebody new: he says once who he is here.</summary>
+    private static async Task AskAsync(TokenValidatedContext context, NewcomerFromProvider newcomer)
+    {
+        var tokens = new AuthenticationProperties();
+        tokens.StoreTokens(context.Properties!.GetTokens());
+        await context.HttpContext.SignInAsync(OpenIdConnectRegistration.Linking, newcomer.Principal, tokens);
+        context.HandleResponse();
+        context.Response.Redirect(Addresses.With("/sign-in/link", ("to", context.Properties!.RedirectUri)));
+    }
+
+    /// <summary>Says where to sign out at the provider; whoever asked leads there. Null where the provider has no such place.</summary>
+    public override Task RedirectToIdentityProviderForSignOut(RedirectContext context)
+    {
+        context.Properties.RedirectUri = string.IsNullOrEmpty(context.ProtocolMessage.IssuerAddress) ? null : context.ProtocolMessage.CreateLogoutRequestUrl();
+        context.HandleResponse();
+        return Task.CompletedTask;
+    }
+
+    /// <summary>The page at this address says that he is signed out.</summary>
+    public override Task SignedOutCallbackRedirect(RemoteSignOutContext context)
+    {
+        context.SkipHandler();
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Back to the sign-in page, which says that it did not work; the reason is for the log.</summary>
+    public override Task RemoteFailure(RemoteFailureContext context)
+    {
+        log.LogWarning(context.Failure, "A sign-in at the identity provider failed.");
+        context.Response.Redirect(Addresses.With("/sign-in", ("failed", "identity-provider"), ("to", context.Properties?.RedirectUri)));
+        context.HandleResponse();
+        return Task.CompletedTask;
+    }
+
+    private static Task<OpenIdConnectConfiguration> ProviderAsync(BaseContext<OpenIdConnectOptions> context) =>
+        context.Options.ConfigurationManager!.GetConfigurationAsync(context.HttpContext.RequestAborted);
+}
+
+/// <summary>Who somebody is at the identity provider. Issuer and subject are his key.</summary>
+/// <param name="Name">for showing only</param>
+internal sealed record NewcomerFromProvider(string Issuer, string Subject, string? Name)
+{
+    public ClaimsPrincipal Principal => new(new ClaimsIdentity(
+        [new(AccountClaims.Issuer, Issuer), new(AccountClaims.Account, Subject), new(AccountClaims.Name, Name ?? "")], OpenIdConnectRegistration.Linking));
+
+    /// <summary>Whom the provider has just vouched for in this browser, with the token to sign out with; null: nobody.</summary>
+    public static async Task<(NewcomerFromProvider Who, AuthenticationProperties Tokens)?> OfAsync(HttpContext http) =>
+        await http.AuthenticateAsync(OpenIdConnectRegistration.Linking) is { Succeeded: true, Principal: var user, Properties: var properties }
+            ? (new(user.FindFirstValue(AccountClaims.Issuer)!, user.FindFirstValue(AccountClaims.Account)!, user.FindFirstValue(AccountClaims.Name) is { Length: > 0 } name ? name : null), properties) : null;
+}

@@ -1,0 +1,79 @@
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authentication.Cookies;
+using Microsoft.AspNetCore.Authentication.OpenIdConnect;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Portal.Access;
+
+/// <summary>Sign-in at the identity provider that the configuration names: authorisation code with PKCE.</summary>
+internal static class OpenIdConnectRegistration
+{
+    public const string Scheme = OpenIdConnectDefaults.AuthenticationScheme;
+
+    /// <summary>Somebody whom the provider has vouched for and of whom it is not known yet who he is here.</summary>
+    public const string Linking = "linking";
+
+    /// <summary>How long he may take to say so, and to sign in over there.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromHours(1);
+
+    /// <summary>Never HS256, whose key would be the client's secret, and never "none".</summary>
+    public static readonly string[] Asymmetric = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512"];
+
+    /// <summary>Whether the configuration names an identity provider.</summary>
+    public static bool NamesIdentityProvider(this IConfiguration configuration) => !string.IsNullOrWhiteSpace(configuration["OpenIdConnect:Authority"]);
+
+    /// <summary>Adds the provider when the configuration names one, otherwise nothing. Refuses, in one sentence, half a provider.</summary>
+    public static AuthenticationBuilder AddProceduresOpenIdConnect(this AuthenticationBuilder builder, IConfiguration configuration)
+    {
+        if (!configuration.NamesIdentityProvider()) return builder;
+        var (authority, client, secret) = (Authority(configuration), Required(configuration, "ClientId"), Required(configuration, "ClientSecret"));
+        builder.Services.AddScoped<OpenIdConnectAnswers>();
+        return builder
+            .AddCookie(Linking, options =>
+            {
+                options.Cookie.Name = Linking;
+                options.Cookie.Path = "/sign-in";
+                options.Cookie.SameSite = SameSiteMode.Lax;
+                options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+                options.ExpireTimeSpan = Patience;
+                options.SlidingExpiration = false;
+            })
+            .AddOpenIdConnect(Scheme, options =>
+            {
+                (options.Authority, options.ClientId, options.ClientSecret) = (authority.OriginalString.TrimEnd('/'), client, secret);
+                options.RequireHttpsMetadata = !authority.IsLoopback;
+                options.CallbackPath = "/sign-in/callback";
+                options.SignedOutCallbackPath = "/signed-out";
+                // whoever made a browser open it would sign somebody out
+                options.RemoteSignOutPath = PathString.Empty;
+                options.EventsType = typeof(OpenIdConnectAnswers);
+                options.SignInScheme = options.SignOutScheme = CookieAuthenticationDefaults.AuthenticationScheme;
+                options.ResponseType = OpenIdConnectResponseType.Code;
+                // the answer is a plain GET of the top window, which Lax lets through; None would need HTTPS even on the own machine
+                options.ResponseMode = OpenIdConnectResponseMode.Query;
+                options.CorrelationCookie.SameSite = options.NonceCookie.SameSite = SameSiteMode.Lax;
+                options.CorrelationCookie.SecurePolicy = options.NonceCookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
+                options.RemoteAuthenticationTimeout = options.ProtocolValidator.NonceLifetime = Patience;
+                options.PushedAuthorizationBehavior = PushedAuthorizationBehavior.Disable;
+                options.RefreshInterval = TimeSpan.FromSeconds(30);
+                options.TokenValidationParameters.ValidAlgorithms = Asymmetric;
+                options.TokenValidationParameters.ClockSkew = TimeSpan.FromMinutes(2);
+                options.MapInboundClaims = false;
+                options.ClaimActions.Clear();
+                options.DisableTelemetry = true;
+            });
+    }
+
+    private static Uri Authority(IConfiguration configuration)
+    {
+        var written = configuration["OpenIdConnect:Authority"]!.Trim();
+        return Uri.TryCreate(written, UriKind.Absolute, out var address) && (address.Scheme == Uri.UriSchemeHttps || address.Scheme == Uri.UriSchemeHttp && address.IsLoopback)
+            ? address
+            : throw new ConfigurationFaultException($"OpenIdConnect:Authority phải là địa chỉ https của hệ thống đăng nhập, không phải “{written}”.", $"OpenIdConnect:Authority must be the identity provider's https address, not '{written}'.");
+    }
+
+    private static string Required(IConfiguration configuration, string name) => configuration[$"OpenIdConnect:{name}"] is { } value && !string.IsNullOrWhiteSpace(value)
+        ? value
+        : throw new ConfigurationFaultException($"Thiếu OpenIdConnect:{name}: đã có OpenIdConnect:Authority thì phải có cả mục này.", $"OpenIdConnect:{name} is missing: where OpenIdConnect:Authority is set, it must be too.");
+}

@@ -1,0 +1,58 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Endpoints.Papers;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Cases;
+using Procedures.Running;
+
+namespace Procedures.Api.Portal.Shared.Forms;
+
+/// <summary>Files that come with a form: each is stored at once and its id stands in the field, so that a refused form keeps its files.</summary>
+internal sealed class Uploads(FileStore files, IConfiguration configuration)
+{
+    /// <summary>Files of a form that asks for nothing else.</summary>
+    /// <returns>the ids of those that were taken, and what is wrong with the others</returns>
+    public async Task<(IReadOnlyList<string> Ids, FormErrors? Errors)> AddAsync(IReadOnlyList<IFormFile> chosen, Viewer viewer, Language language)
+    {
+        var (ids, wrong) = (new List<string>(), FormErrors.None);
+        foreach (var file in chosen.Where(file => file.Length > 0))
+        {
+            var (stored, refusal) = await SaveAsync(file, viewer);
+            if (stored is not null) ids.Add(stored.Id);
+            else wrong = wrong.With(file.Name, $"{file.FileName}: {refusal!.Sentence.In(language)}");
+        }
+        return (ids, wrong.Any ? wrong : null);
+    }
+
+    /// <summary>What the files of a case are called.</summary>
+    public Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case) => files.NamesAsync(@case);
+
+    private async Task<(StoredFile? File, Refusal? Refusal)> SaveAsync(IFormFile file, Viewer viewer)
+    {
+        await using var content = file.OpenReadStream();
+        return await files.SaveAsync(content, file.FileName, viewer.Person, configuration.GetValue("Files:MaxBytes", FileEndpoints.DefaultMost)) switch
+        {
+            FileSaving.Saved { File: var stored } => (stored, null),
+            FileSaving.TooLarge => (null, Problems.TooLarge),
+            FileSaving.TooMuch => (null, UploadAllowances.Spent),
+            _ => (null, FileEndpoints.WrongType),
+        };
+    }
+
+    public async Task<(JsonElement Data, FormErrors? Errors)> AddAsync(JsonElement data, IReadOnlyList<FieldView> fields, IFormCollection form, Viewer viewer, Language language)
+    {
+        var wrong = new Dictionary<string, IReadOnlyList<string>>();
+        foreach (var file in form.Files.Where(file => file.Length > 0 && file.Name.StartsWith("upload.", StringComparison.Ordinal)))
+        {
+            var path = file.Name["upload.".Length..];
+            if (!fields.Any(field => field.Id == FieldPath.Parts(path).FirstOrDefault() as string)) continue;
+            var (stored, refusal) = await SaveAsync(file, viewer);
+            if (refusal is not null) wrong[path] = [refusal.Sentence.In(language)];
+            else data = FormEdits.Append(data, path, JsonValue.Create(stored!.Id));
+        }
+        return (data, wrong.Count > 0 ? new FormErrors("", wrong) : null);
+    }
+}

@@ -1,0 +1,24 @@
+using System.Text.Json;
+using Procedures.Api.Application.WorkItems;
+
+namespace Procedures.Api.Portal.WorkItems.Inbox;
+
+/// <summary>What a page's script needs to hold a sheet to its quota while votes are typed.</summary>
+internal static class QuotaWords
+{
+    public static string Of(SheetQuota quota, Language language)
+    {
+        var (drawn, english) = (quota.Drawn, language == Language.English);
+        var (best, lower) = (Small(quota.Grade.Label), quota.Lower.Label);
+        return JsonSerializer.Serialize(new
+        {
+            drawn.Cap.Part, drawn.Cap.Whole, drawn.Cap.AtLeast, drawn.Cap.Of, drawn.Cap.JoinBelow, drawn.Grade, drawn.Groups, quota.Field,
+            grades = quota.Grades.Select(grade => grade.Id),
+            decided = quota.Others.Select(row => new { row.Group, Grade = row.TakesNoPlace && row.Grade == drawn.Grade ? quota.Lower.Id : row.Grade }),
+            and = english ? " and " : " và ",
+            words = english ? $"Group {{name}}: {{count}} of {{allowed}} places at {best} ({{base}} at {Small(lower)} or better)" : $"Nhóm {{name}}: {{count}}/{{allowed}} chỉ tiêu {best} ({{base}} đồng chí từ {lower} trở lên)",
+        }, JsonSerializerOptions.Web);
+    }
+
+    private static string Small(string word) => word.Length == 0 ? word : char.ToLowerInvariant(word[0]) + word[1..];
+}

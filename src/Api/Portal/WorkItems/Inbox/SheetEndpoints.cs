@@ -1,0 +1,32 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Portal.WorkItems.Steps;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Portal.WorkItems.Inbox;
+
+/// <summary>A shared sheet saves itself while somebody types, as the form of a single step does. Nothing is completed or told to anybody here.</summary>
+internal static class SheetEndpoints
+{
+    public static void MapSheets(this IEndpointRouteBuilder routes) =>
+        // the token that a call signed in by cookie needs has been looked at before (CookieCalls)
+        routes.MapPost("/api/work-items/sheets/{sheet}/draft", Save).RequireAuthorization(Policies.SignedIn).DisableAntiforgery();
+
+    private static async Task<IResult> Save(string sheet, Asking asking, InboxStore inbox, SheetDraftStore drafts, SheetTypists typists, HttpContext http)
+    {
+        if (http.Request.ContentLength is not <= TypingEndpoints.MostBytes) return Problems.Of(Problems.TooLarge, http);
+        if (!http.Request.HasFormContentType) return Problems.Of(Problems.WrongType, http);
+        if (SheetKey.Read(sheet) is not { } key || !await inbox.HasAsync(asking.Viewer.ForReads(), key)) return Problems.Of(Problems.NotFound, http);
+        var typed = new SheetForm(Empty, await http.Request.ReadFormAsync(http.RequestAborted));
+        if (await drafts.SaveAsync(asking.Viewer.Person, key, typed.ToDraft(), typed.DraftVersion) is { } saved) 
+            return TypedResults.Ok(new TypingEndpoints.TypingAnswer(saved.Version, string.Join(". ", new[] { Written.Saved(saved.At.InVietnam, asking.Language), await typists.SayAsync(asking.Viewer.Person, key, asking.Language) }.OfType<string>())));
+        var other = await drafts.FindAsync(asking.Viewer.Person, key);
+        return Problems.Of(Refusal.StaleVersion, http, other is null ? null : new Dictionary<string, object?> { ["version"] = other.Version });
+    }
+
+    private static readonly BulkCompletionView Empty = new([], [], [], [], null, [], null);
+}

@@ -1,0 +1,20 @@
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Portal.WorkItems.Inbox;
+
+/// <summary>Says who else is at the same shared sheet: both may write, and a row is written once.</summary>
+public sealed class SheetTypists(SheetStore sheets, TimeProvider time)
+{
+    /// <summary>Who typed longer ago has gone home.</summary>
+    private static readonly TimeSpan ASitting = TimeSpan.FromHours(4);
+
+    /// <summary>"Đồng chí Rơ Châm Bình cũng đang ghi phiếu này (20:11)."; null: nobody else is there.</summary>
+    public async Task<string?> SayAsync(PersonId but, SheetKey sheet, Language language)
+    {
+        var others = await sheets.TypistsAsync(but, sheet, Instant.From(time.GetUtcNow() - ASitting));
+        if (others.Count == 0) return null;
+        var names = string.Join(", ", others.Select(other => $"{other.Name} ({other.At.InVietnam:HH:mm})"));
+        return language == Language.English ? $"Also typing into this sheet: {names}." : $"Cùng đang ghi phiếu này: đồng chí {names}.";
+    }
+}

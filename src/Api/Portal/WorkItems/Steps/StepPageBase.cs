@@ -1,0 +1,184 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Components;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Portal.WorkItems.Steps;
+
+/// <summary>
+/// The step page and its check-answers page. Every post is answered by a redirect, and what was typed is kept as a draft before: errors are read off the draft
+/// when the page opens again. The check-answers page posts only the version of that draft, so what is done is what was shown.
+/// </summary>
+public abstract class StepPageBase : PortalPage
+{
+    [Parameter] public string Id { get; set; } = "";
+    /// <summary>The draft was to be sent, and is looked at for what is wrong.</summary>
+    [SupplyParameterFromQuery] private protected string? Checked { get; set; }
+    [Inject] internal WorkItemQueries Work { get; set; } = default!;
+    [Inject] internal WorkItemCommands Acts { get; set; } = default!;
+    [Inject] internal CaseCommands Cases { get; set; } = default!;
+    [Inject] internal AgendaCommands Agenda { get; set; } = default!;
+    [Inject] internal Uploads Uploads { get; set; } = default!;
+
+    private protected WorkItemView? View { get; private set; }
+    private protected FormErrors Errors { get; set; } = FormErrors.None;
+    private protected IReadOnlyDictionary<string, TypedLine> TypedDossier { get; private set; } = new Dictionary<string, TypedLine>();
+    private protected IReadOnlyList<FieldView> Typed { get; private set; } = [];
+    private protected string? ChosenOutcome { get; private set; }
+    private protected string? ChosenReturn { get; private set; }
+    private protected string? ChosenComment { get; private set; }
+    private protected WorkItemKey Key { get; private set; }
+
+    private string Here => $"/work-items/{Key}";
+
+    protected override async Task LoadAsync()
+    {
+        if (!WorkItemKey.TryParse(Id, out var key)) { NotThere(); return; }
+        Key = key;
+        View = await Work.WorkItemAsync(Viewer, key, Language);
+        if (View is null) { NotThere(); return; }
+        if (PostErrors.Any && Posted.Count > 0) { await ShowAsync(PostedStep.Read(View, Posted), PostErrors); return; }
+        if (View.Draft is { } draft) Choose(draft.Outcome, draft.ReturnTo, draft.Comment, draft.Dossier);
+        if (PostErrors.Any) Errors = PostErrors;
+        else if (Checked is not null && !IsPost && View.Mine && await Acts.DraftedAsync(Viewer, key) is { } drafted) Errors = await WrongAsync(drafted, TypedDossier) ?? FormErrors.None;
+        if (ChosenOutcome is null && View is { Outcomes.Count: 1, FindsOutcome: false }) ChosenOutcome = View.Outcomes[0].Id;
+    }
+
+    private void Choose(string? outcome, string? returnTo, string? comment, IReadOnlyDictionary<string, TypedLine> dossier) =>
+        (ChosenOutcome, ChosenReturn, ChosenComment, TypedDossier) = (outcome, returnTo, comment, dossier);
+
+    /// <summary>What cannot be undone is shown once more before it is done: a vote, a paper that takes a number, an outcome drawn as final. So is what ends the open work of others.</summary>
+    private protected bool NeedsCheck(string? outcome) => View is { } item
+        && (item.StandsAlone || (outcome is null ? item.Outcomes.Any(o => o.Final) : item.Outcomes.FirstOrDefault(o => o.Id == outcome) is { Final: true }));
+
+    private protected async Task Submit()
+    {
+        if (View is null) return;
+        var typed = PostedStep.Read(View, Posted);
+        var (data, wrongFiles) = await Uploads.AddAsync(typed.Data, View.Form.Fields, Posted, Viewer, Language);
+        typed = typed with { Data = data };
+        var act = PostedWord("act") ?? "recheck";
+        if (wrongFiles is not null && (await Acts.SaveDraftAsync(Viewer, Key, typed.Draft)).Saved is not null)
+        {
+            // the files that were good are in the draft now
+            Refuse(wrongFiles, form: FormCollection.Empty);
+            return;
+        }
+        switch (act.Split(':'))
+        {
+            case ["send"]:
+                if (await WrongAsync(typed.Completion, typed.Dossier) is not null) await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}");
+                else if (NeedsCheck(typed.Outcome) || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0) await KeepAsync(typed, Here + "/check?draft={draft}");
+                else await AnswerAsync(await Acts.CompleteAsync(Viewer, Key, typed.Completion), typed, null);
+                return;
+            case ["preview"]:
+                if (await WrongAsync(typed.Completion, typed.Dossier) is not null) await SaveAsync(typed, $"{Here}?checked=preview#{ErrorSummary.Id}");
+                else await KeepAsync(typed, Here + "/preview");
+                return;
+            case ["add-row", var path]:
+                await KeepAsync(typed with { Data = FormEdits.AddRow(data, path) }, $"{Here}#{FieldPath.Id(path)}");
+                return;
+            case ["leave-out", var path, var row] when int.TryParse(row, out var index):
+                await KeepAsync(typed with { Data = FormEdits.LeaveOut(data, path, index) }, $"{Here}#{FieldPath.Id(path)}");
+                return;
+            case ["pick", var path]:
+                await KeepAsync(typed, Addresses.With($"{Here}/pick", ("field", path)));
+                return;
+            case ["record", var id]:
+                await Agenda.PrepareAsync(Viewer, View, id, data, Language);
+                await KeepAsync(typed, View.Lines.Any(line => line.Id == id) ? $"/work-items/{id}" : Here);
+                return;
+            case ["example"]:
+                var papers = View.Dossier.Where(line => line.State != "checked").ToDictionary(line => line.Code, line => new TypedLine("checked", line.PaperDate is { } date ? Written.Date(date) : null, line.KeptAt));
+                await KeepAsync(typed with { Data = WithExamples(data), Dossier = papers }, $"{Here}#f-outcome");
+                return;
+            case ["claim"]:
+                await AnswerAsync(await Acts.ClaimAsync(Viewer, Key), typed, $"{Here}?done=claim");
+                return;
+            case ["release"]:
+                await AnswerAsync(await Acts.ReleaseAsync(Viewer, Key), typed, $"/cases/{View.Case.Id}?done={(View.GoesBackTo == WorkItemViews.Lender ? "given-back" : "release")}");
+                return;
+            case ["draft"]:
+                await KeepAsync(typed, $"{Here}?done=draft");
+                return;
+            default:
+                await KeepAsync(typed, $"{Here}#f-outcome");
+                return;
+        }
+    }
+
+    /// <summary>Why it could not be sent as it stands; null when it could.</summary>
+    private async Task<FormErrors?> WrongAsync(CompleteRequest request, IReadOnlyDictionary<string, TypedLine> dossier)
+    {
+        if (View is { Outcomes.Count: > 0, FindsOutcome: false } && request.Outcome is null) return FormErrors.At("outcome", T("Đề nghị chọn kết quả của bước này.", "Choose the outcome of this step."));
+        var errors = await Acts.CheckAsync(Viewer, Key, request) is { } refusal ? FormErrors.Of(refusal, Language) : FormErrors.None;
+        foreach (var (code, line) in dossier)
+            if (line.PaperDate is { } text && PostedForm.ParseDate(text) is null) errors = errors.With($"dossier.{code}", $"{code}: {T(TypedDay.Wrong(text))}");
+        if (!errors.Any && View is { Lines.Count: > 0 } meeting && request is { Outcome: null, Data: { } said })
+            foreach (var (path, sentence) in await Agenda.WrongAsync(Viewer, meeting, said, Language)) errors = errors.With(path, T(sentence));
+        return errors.Any ? errors.InOrderOf(View!.Form.Fields) : null;
+    }
+
+    /// <summary>In a demo: what is still empty is filled with values that pass every check.</summary>
+    private JsonElement WithExamples(JsonElement typed)
+    {
+        foreach (var field in View!.Form.Fields)
+            if (field is { Example: not null, ReadOnly: false } && (JsonWords.Property(typed, field.Id) is not { } value || value.ValueKind == JsonValueKind.Array))
+                typed = FormEdits.Put(typed, field.Id, JsonNode.Parse(field.Example!.Value.GetRawText()));
+        return typed;
+    }
+
+    /// <summary>Saves the draft after ticking its dossier lines: these belong to the case, and count as soon as somebody says so. A line that cannot be ticked stays in the draft.</summary>
+    private protected async Task KeepAsync(PostedStep typed, string next)
+    {
+        if (!View!.Mine)
+        {
+            await RefuseAsync(typed, FormErrors.Of(await Acts.CheckAsync(Viewer, Key, typed.Completion) is { Errors.IsEmpty: true } refusal ? refusal : Refusal.NotYours, Language));
+            return;
+        }
+        var unread = typed.Dossier.Where(line => line.Value.PaperDate is { } date && PostedForm.ParseDate(date) is null).Select(line => line.Key).ToHashSet();
+        unread.UnionWith(await Cases.TickAsync(Viewer, Key.Case, typed.Dossier.Where(line => !unread.Contains(line.Key)).ToDictionary(line => line.Key, line => line.Value.Request())));
+        var left = typed.Dossier.Where(line => unread.Contains(line.Key)).ToDictionary();
+        await SaveAsync(typed with { Dossier = left }, left.Count == 0 ? next : $"{Here}?checked=papers#{ErrorSummary.Id}");
+    }
+
+    private protected Task KeepAsync(JsonElement data, string next) => KeepAsync(new PostedStep(data, TypedDossier, ChosenOutcome, ChosenReturn, ChosenComment, View!.Version, View.DraftVersion ?? 0), next);
+
+    private async Task SaveAsync(PostedStep typed, string next)
+    {
+        var saving = await Acts.SaveDraftAsync(Viewer, Key, typed.Draft);
+        if (saving.Refusal is { } refusal) await RefuseAsync(typed, FormErrors.Of(refusal, Language));
+        else Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
+    }
+
+    /// <summary>Where an accepted act leads: to the next work of the same case if it is the viewer's, else to the case.</summary>
+    private async Task AnswerAsync(ActResult result, PostedStep typed, string? next)
+    {
+        if (result.Refusal is { } refusal) await RefuseAsync(typed, FormErrors.Of(refusal, Language));
+        else Go(next ?? After(result));
+    }
+
+    private protected string After(ActResult result) => $"/cases/{View!.Case.Id}?done={(result.Answer is { Outcome: null, ConfirmWorkItem: not null } ? "confirm" : "completed")}";
+
+    /// <summary>What cannot be kept as a draft goes back to who typed it.</summary>
+    private async Task RefuseAsync(PostedStep typed, FormErrors errors)
+    {
+        Refuse(errors);
+        await ShowAsync(typed, errors);
+    }
+
+    private async Task ShowAsync(PostedStep typed, FormErrors errors)
+    {
+        View = await Work.WorkItemAsync(Viewer, Key, Language, typed.Data) ?? View;
+        Errors = errors.InOrderOf(View!.Form.Fields);
+        Choose(typed.Outcome, typed.ReturnTo, typed.Comment, typed.Dossier);
+        // A closed item shows what was recorded; what this person typed is shown beside it.
+        Typed = View is { State: "done" or "closed" } closed ? TypedWords.Of(closed.Form.Fields, typed.Data, Language) : [];
+    }
+}

@@ -1,0 +1,36 @@
+using Procedures.Api.Application.Shared;
+using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Running;
+
+namespace Procedures.Api.Portal.WorkItems.Steps;
+
+/// <summary>
+/// A step's form saves itself while somebody types: the page posts it as it stands, and it becomes the draft of who is signed in. Nothing is completed, ticked or
+/// told to anybody here. The same as JSON: PUT /api/work-items/{id}/draft.
+/// </summary>
+internal static class TypingEndpoints
+{
+    /// <summary>Text alone: files are sent with the form's own buttons.</summary>
+    public const int MostBytes = 512 * 1024;
+
+    public sealed record TypingAnswer(int Version, string Words);
+
+    public static void MapTyping(this IEndpointRouteBuilder routes) =>
+        // the token that a call signed in by cookie needs has been looked at before (CookieCalls)
+        routes.MapPost("/api/work-items/{id}/draft", Save).RequireAuthorization(Policies.SignedIn).DisableAntiforgery();
+
+    private static async Task<IResult> Save(string id, Asking asking, WorkItemQueries work, WorkItemCommands acts, HttpContext http)
+    {
+        if (http.Request.ContentLength is not <= MostBytes) return Problems.Of(Problems.TooLarge, http);
+        if (!http.Request.HasFormContentType) return Problems.Of(Problems.WrongType, http);
+        if (!WorkItemKey.TryParse(id, out var key) || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { } item) return Problems.Of(Problems.NotFound, http);
+        if (item is { State: not ("done" or "closed"), Mine: false, OnBehalf: false, ClaimedBy: null }) return Problems.Of(Refusal.NotYours, http);
+        var saving = await acts.SaveDraftAsync(asking.Viewer, key, PostedStep.Read(item, await http.Request.ReadFormAsync(http.RequestAborted)).Draft);
+        return saving.Saved is { } saved
+            ? TypedResults.Ok(new TypingAnswer(saved.Version, Written.Saved(saved.At.InVietnam, asking.Language)))
+            : Problems.Of(saving.Refusal!, http, saving.Other is { } other ? new Dictionary<string, object?> { ["version"] = other.Version } : null);
+    }
+}

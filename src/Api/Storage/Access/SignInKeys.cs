@@ -1,0 +1,23 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Access;
+
+/// <summary>What lets somebody act as a user without his password: the key of tokens, the keys of cookies, and the stamp of each account.</summary>
+internal static class SignInKeys
+{
+    /// <summary>The row of the settings that holds the key of access tokens.</summary>
+    public const string TokenKeySetting = "access-token-key";
+
+    private static readonly Statement DropTokenKey = new($"delete from settings where name = '{TokenKeySetting}'");
+    private static readonly Statement DropCookieKeys = new("delete from data_protection_keys");
+    private static readonly Statement PutStamp = new("update accounts set stamp = $2 where user_name = $1", Column.Str, Column.Str);
+
+    /// <summary>Ends every session and token, in one transaction. The next host that starts makes new keys.</summary>
+    public static async Task ReplaceAsync(IStore store, CancellationToken cancel = default)
+    {
+        List<Call> calls = [DropTokenKey.With(), DropCookieKeys.With()];
+        await store.ReadAsync(cancel, AccountStore.ReadingAll(account => calls.Add(PutStamp.With(account.UserName, Passwords.Stamp()))));
+        await store.WriteAsync(calls, cancel);
+    }
+}

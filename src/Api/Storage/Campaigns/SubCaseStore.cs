@@ -1,0 +1,146 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Globalization;
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.WorkItems;
+using Procedures.Campaigns;
+using Procedures.Definitions;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Campaigns;
+
+/// <summary>Which sub-cases a number of the board stands for.</summary>
+/// <param name="Show">all, open, done, late, added, excluded, removed, undone, or reached, missed, late, result, structure, undone or excluded with an id behind a point: "late.held"</param>
+/// <param name="Units">only in these</param>
+public sealed record SubCaseFilter(string Show, string? Cursor = null, UnitFilter? Units = null)
+{
+    /// <summary>Of this one of the procedures that the step opens, from 0; null: of all.</summary>
+    public int? Opens { get; init; }
+
+    public const string All = "all", Open = "open", Done = "done", Late = "late", Added = "added", Excluded = "excluded", Removed = "removed", Missed = "missed", Reached = "reached", Result = "result", Structure = "structure", Undone = "undone";
+}
+
+internal sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name);
+
+/// <summary>Who has the open work of a case.</summary>
+/// <param name="IsOwn">it waits for the viewer</param>
+/// <param name="Sheet">where it stands on a shared sheet; a need-to-know one has a page of its own</param>
+/// <param name="IsVeiled">a need-to-know step of somebody else: only its neutral name is told</param>
+internal sealed record OpenWork(WorkItemKey Key, string Step, PersonId? Holder, DateOnly? Due, bool IsOwn, string? Sheet, bool IsVeiled);
+
+/// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
+internal sealed class SubCaseStore(IStore store)
+{
+    public const int Size = 50;
+    private static readonly DateOnly Never = new(9999, 12, 31);
+
+    private static readonly string Columns =
+        $"s.\"row\", s.case_id, s.organisation, s.person, s.unit_path, s.grassroots, s.state, s.added, s.reason, s.result, s.done_on, s.late, s.next_due, s.undone_by, s.structure, s.shown, {SubCaseStatements.Days}, c.number, coalesce(c.subject_name, p.name)";
+
+    private static readonly ConcurrentDictionary<(string Filter, bool ByDue), Statement> Statements = [];
+
+    // what is late comes first in one commune; over many they stand in the order of the tree
+    private static Statement Reading(string filter, bool byDue) => Statements.GetOrAdd((filter, byDue), key => new Statement(
+        $"""
+        select {Columns} from sub_cases s left join cases c on c.id = s.case_id left join persons p on p.id = s.person
+        where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (c.class is null or c.{ByClass.Open} or $10) and $9 is not null and ({key.Filter}) and ($14 is null or s."row" >> 32 = $14)
+        and ($11 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.kind = $11)) and ($12 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.area = $12))
+        and ($13 is null or exists (select 1 from organisation_flags f where s.unit_path like '%/' || f.organisation || '/%' and f.flag = $13 and f.valid_from <= $9 and (f.valid_to is null or f.valid_to >= $9)))
+        and {(key.ByDue ? "(coalesce(s.next_due, $5) > $6 or (coalesce(s.next_due, $5) = $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))))" : "$5 >= $6 and (s.unit_path > $7 or (s.unit_path = $7 and s.\"row\" > $8))")}
+        order by {(key.ByDue ? "coalesce(s.next_due, $5), " : "")}s.unit_path, s."row" limit {Size + 1}
+        """.Replace("$today", "$9", StringComparison.Ordinal), Case, Str, Str, Str, Day, Day, Str, Long, Day, Flag, Str, Str, Str, Long));
+
+    /// <param name="path">of the unit: "/1/12/"</param>
+    /// <param name="knows">he belongs to the circle of a need-to-know campaign</param>
+    public async Task<(ImmutableArray<ListedSubCase> Items, string? Next)> ReadAsync(StoredCampaign campaign, Campaign drawn, string path, SubCaseFilter filter, bool byDue, bool knows, DateOnly today, CancellationToken cancel)
+    {
+        if (ConditionOf(filter.Show, drawn) is not { } condition) return ([], null);
+        if (filter.Units?.MilestoneIn(drawn) is { } only) condition += $" and {SubCaseStatements.Has(only)}";
+        var after = Cursor.Read(filter.Cursor, 3) is [var due, var unit, var number] && DateOnly.TryParseExact(due, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
+            ? (day, unit, last) : (DateOnly.MinValue, "", -1L);
+        var rows = ImmutableArray.CreateBuilder<ListedSubCase>();
+        await store.ReadAsync(cancel, new Query(Reading(condition, byDue).With(campaign.Id, campaign.Step, path, EndOf(path), Never, after.Item1, after.Item2, after.Item3, today, knows, filter.Units?.Kind, filter.Units?.Area, filter.Units?.Mark, filter.Opens is { } opens ? (long)opens : null), row => rows.Add(Read(campaign, row))));
+        if (rows.Count <= Size) return (rows.ToImmutable(), null);
+        var end = rows[Size - 1].Row;
+        return ([.. rows.Take(Size)], Cursor.Write((end.NextDue ?? Never).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), end.UnitPath, end.Row));
+    }
+
+    /// <summary>What is counted in a unit below the grassroots organisations, out of its rows.</summary>
+    public async Task<Tally> TallyAsync(StoredCampaign campaign, string path, DateOnly today, CancellationToken cancel, int? opens = null)
+    {
+        var tally = new Tally(today, opens);
+        await store.ReadAsync(cancel, new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, EndOf(path)), row => tally.Add(row.Text(0), (int)row.Long(1))));
+        return tally;
+    }
+
+    /// <summary>The same of several campaigns, by launching case and step, as a <see cref="Tally"/> takes it.</summary>
+    public async Task<ILookup<(CaseId, string), (string Counted, int N)>> CountsAsync(IEnumerable<CaseId> launching, string path, CancellationToken cancel)
+    {
+        var counts = new List<((CaseId, string) Of, (string, int) One)>();
+        Query[] queries = [.. SubCaseStatements.WithinMany.Of(launching, row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))), path, EndOf(path))];
+        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        return counts.ToLookup(one => one.Of, one => one.One);
+    }
+
+    /// <summary>The open work of these cases that is due first.</summary>
+    public async Task<IReadOnlyDictionary<CaseId, OpenWork>> WorkAsync(IReadOnlyCollection<CaseId> cases, PersonId viewer, CancellationToken cancel)
+    {
+        if (cases.Count == 0) return ImmutableDictionary<CaseId, OpenWork>.Empty;
+        await using var db = store.Open();
+        var items = await db.WorkItems.Where(item => cases.Contains(item.CaseId) && item.State == WorkItemRow.Open)
+            .Select(item => new
+            {
+                item.CaseId, item.Step, item.Due, item.Item, item.SheetGroup, IsSecret = item.Class >= NeedToKnow.From,
+                IsOwn = db.WorkItemAssignees.Any(one => one.CaseId == item.CaseId && one.Item == item.Item && one.Person == viewer && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)),
+                Holder = db.WorkItemAssignees.Where(one => one.CaseId == item.CaseId && one.Item == item.Item && (one.Box == WorkItemAssigneeRow.Mine || one.Box == WorkItemAssigneeRow.Queue)).OrderBy(one => one.Person).Select(one => (PersonId?)one.Person).FirstOrDefault(),
+            }).ToListAsync(cancel);
+        return items.GroupBy(item => item.CaseId).ToDictionary(group => group.Key, group => group.OrderBy(item => item.IsSecret && !item.IsOwn).ThenBy(item => item.Due ?? Never).ThenBy(item => item.Item)
+            .Select(item => new OpenWork(new(item.CaseId, item.Item), item.Step, item.Holder, item.Due, item.IsOwn, item.IsSecret ? null : item.SheetGroup, item.IsSecret && !item.IsOwn)).First());
+    }
+
+    public static string EndOf(string path) => string.Concat(path.AsSpan(0, path.Length - 1), "0");
+
+    private static string? ConditionOf(string show, Campaign drawn)
+    {
+        var (kind, id) = show.Split('.', 2) is [var head, var rest] ? (head, rest) : (show, null);
+        var milestone = id is null ? -1 : drawn.Milestones.Select((one, at) => (one, at)).FirstOrDefault(one => one.one.Id == id, (null!, -1)).Item2;
+        var n = milestone + 1;
+        const string begun = "s.state in ('open', 'done', 'ended')";
+        return (kind, id) switch
+        {
+            (SubCaseFilter.All, null) => "s.state in ('planned', 'open', 'done', 'ended')",
+            (SubCaseFilter.Open, null) => "s.state in ('planned', 'open')",
+            (SubCaseFilter.Done, null) => "s.state = 'done'",
+            (SubCaseFilter.Late, null) => $"{begun} and (s.late or s.next_due < $today)",
+            (SubCaseFilter.Added, null) => "s.added and s.state <> 'excluded'",
+            (SubCaseFilter.Excluded, null) => "s.state = 'excluded'",
+            (SubCaseFilter.Removed, null) => "s.state = 'removed'",
+            (SubCaseFilter.Undone, null) => $"{begun} and s.state <> 'done' and s.undone_by is not null",
+            (SubCaseFilter.Undone, not null) when IsId(id) => $"{begun} and s.state <> 'done' and s.undone_by = '{id}'",
+            (SubCaseFilter.Structure, not null) when drawn.Structure.Index().FirstOrDefault(one => one.Item.Id == id) is { Item: not null, Index: var at } => $"s.state = 'done' and (s.structure & {1 << at}) <> 0",
+            (SubCaseFilter.Reached, not null) when milestone >= 0 => $"{begun} and s.reached_{n} is not null",
+            (SubCaseFilter.Late, not null) when milestone >= 0 => $"{begun} and (s.reached_{n} > s.due_{n} or (s.reached_{n} is null and s.due_{n} < $today))",
+            (SubCaseFilter.Missed, not null) when milestone >= 0 => $"{begun} and s.reached_{n} is null and s.due_{n} < $today",
+            (SubCaseFilter.Result, not null) when IsId(id) => $"{begun} and (s.result = '{id}' or s.result like '{id}{ResultKey.Separator}%')",
+            (SubCaseFilter.Excluded, not null) when drawn.Excluded.Any(one => one.Id == id) && IsId(id) => $"s.state = 'excluded' and s.reason = '{id}'",
+            _ => null,
+        };
+
+        // an id of a drawing has letters, figures and hyphens alone
+        static bool IsId(string id) => id.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
+    }
+
+    private static ListedSubCase Read(StoredCampaign campaign, Row row)
+    {
+        const int first = 16;
+        return new(new SubCaseRow
+        {
+            Parent = campaign.Id, Step = campaign.Step, Row = row.Long(0), CaseId = row.CaseOrNull(1), Organisation = row.Organisation(2), Person = row.PersonOrNull(3), UnitPath = row.Text(4), Grassroots = row.Organisation(5),
+            State = row.Text(6), Added = row.Flag(7), Reason = row.TextOrNull(8), Result = row.TextOrNull(9), DoneOn = row.DayOrNull(10), Late = row.Flag(11), NextDue = row.DayOrNull(12),
+            UndoneBy = row.TextOrNull(13), Structure = row.IntOrNull(14), Shown = row.TextOrNull(15), Milestones = SubCaseStatements.DaysOf(row, first),
+        }, row.TextOrNull(first + Campaign.MostMilestones * 2), row.TextOrNull(first + Campaign.MostMilestones * 2 + 1));
+    }
+}

@@ -1,0 +1,53 @@
+using System.Buffers.Text;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.AspNetCore.DataProtection;
+
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>Where the next page begins. What stands in it is nobody's business; one that is not ours begins at the first page.</summary>
+internal static class Cursor
+{
+    public static string Write(params ReadOnlySpan<object> parts)
+    {
+        var text = new StringBuilder();
+        foreach (var part in parts) text.Append(CultureInfo.InvariantCulture, $"{part}\n");
+        return Base64Url.EncodeToString(Encoding.UTF8.GetBytes(text.ToString()));
+    }
+
+    public static string[]? Read(string? cursor, int parts)
+    {
+        if (string.IsNullOrEmpty(cursor) || cursor.Length > 2000 || !Base64Url.IsValid(cursor)) return null;
+        var read = Encoding.UTF8.GetString(Base64Url.DecodeFromChars(cursor)).Split('\n');
+        // no database takes a NUL in a text
+        return read.Length == parts + 1 && !read.Any(part => part.Contains('\0')) ? read[..parts] : null;
+    }
+
+    public static (long, string)? ReadPlace(string? cursor) =>
+        Read(cursor, 2) is { } parts && long.TryParse(parts[0], CultureInfo.InvariantCulture, out var number) ? (number, parts[1]) : null;
+
+    public static int Size(int asked) => Math.Clamp(asked, 1, 200);
+}
+
+/// <summary>For a place that a name makes: a cursor stands in addresses, where nobody shall read one.</summary>
+internal sealed class SealedCursor(IDataProtectionProvider? protection)
+{
+    // a host without pages keeps no keys, and its cursors are of no use to others
+    private readonly IDataProtector protector = (protection ?? new EphemeralDataProtectionProvider()).CreateProtector("storage.cursor");
+
+    public string Write(params ReadOnlySpan<object> parts) => protector.Protect(Cursor.Write(parts));
+
+    public string[]? Read(string? cursor, int parts)
+    {
+        if (string.IsNullOrEmpty(cursor) || cursor.Length > 4000) return null;
+        try
+        {
+            return Cursor.Read(protector.Unprotect(cursor), parts);
+        }
+        catch (CryptographicException)
+        {
+            return null;
+        }
+    }
+}

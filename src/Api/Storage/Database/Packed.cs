@@ -1,0 +1,91 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+using System.Text;
+using ZstdSharp;
+using ZstdSharp.Unsafe;
+
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>
+/// JSON texts of cases as they lie on the disk: byte for byte the same text again, a fraction of its size. They are short and all alike, so they are packed
+/// with a dictionary that knows what entries and states look like. The first byte says how: an opening bracket is the plain text of earlier releases.
+/// </summary>
+internal static class Packed
+{
+    // a higher one saves three per cent more and takes half as long again
+    private const int Level = 1;
+    private const int LongestText = 64 * 1024 * 1024;
+
+    // the first byte counts them from 1; what is new is packed with the last
+    private static readonly Way[] Ways = [new("packed-1"), new("packed-2")];
+    // one for each core, so that nobody waits for another's; the bag has those of threads that were interrupted
+    private static readonly Compressor?[] OfCore = new Compressor?[Environment.ProcessorCount];
+    private static readonly ConcurrentBag<Compressor> Packers = [];
+
+    public static byte[] Of(string text) => Of(Encoding.UTF8.GetBytes(text));
+
+    public static byte[] Of(ReadOnlySpan<byte> text)
+    {
+        var core = Thread.GetCurrentProcessorId() % OfCore.Length;
+        var packer = Interlocked.Exchange(ref OfCore[core], null) ?? (Packers.TryTake(out var idle) ? idle : NewPacker());
+        var packed = ArrayPool<byte>.Shared.Rent(1 + Compressor.GetCompressBound(text.Length));
+        try
+        {
+            packed[0] = (byte)Ways.Length;
+            return packed.AsSpan(0, 1 + packer.Wrap(text, packed.AsSpan(1))).ToArray();
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(packed);
+            if (Interlocked.CompareExchange(ref OfCore[core], packer, null) is not null) Packers.Add(packer);
+        }
+    }
+
+    /// <summary>The text again, as UTF-8.</summary>
+    public static ReadOnlySpan<byte> Open(byte[] packed)
+    {
+        if (packed[0] is (byte)'[' or (byte)'{') return packed;
+        return (Ways.ElementAtOrDefault(packed[0] - 1) ?? throw new InvalidDataException($"Nobody here can read what was packed in way {packed[0]}.")).Open(packed.AsSpan(1));
+    }
+
+    private static Compressor NewPacker()
+    {
+        var packer = new Compressor(Level);
+        packer.LoadDictionary(Ways[^1].Dictionary);
+        // which dictionary it was says our own byte
+        packer.SetParameter(ZSTD_cParameter.ZSTD_c_dictIDFlag, 0);
+        return packer;
+    }
+
+    private static byte[] Resource(string name)
+    {
+        using var stream = typeof(Packed).Assembly.GetManifestResourceStream(name) ?? throw new InvalidOperationException($"The program comes without {name}.");
+        var bytes = new byte[stream.Length];
+        stream.ReadExactly(bytes);
+        return bytes;
+    }
+
+    private sealed class Way(string name)
+    {
+        private readonly ConcurrentBag<Decompressor> unpackers = [];
+
+        public byte[] Dictionary { get; } = Resource(name);
+
+        public ReadOnlySpan<byte> Open(ReadOnlySpan<byte> packed)
+        {
+            if (!unpackers.TryTake(out var unpacker))
+            {
+                unpacker = new Decompressor();
+                unpacker.LoadDictionary(Dictionary);
+            }
+            try
+            {
+                return unpacker.Unwrap(packed, LongestText);
+            }
+            finally
+            {
+                unpackers.Add(unpacker);
+            }
+        }
+    }
+}

@@ -1,0 +1,31 @@
+using Npgsql.Internal;
+using Npgsql.Internal.Postgres;
+
+// Npgsql takes bytes that are ready for the server only from a plug-in, and may change how those are made with each major version.
+#pragma warning disable NPG9001
+
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>Has Npgsql send a <see cref="ValueList"/> as it is, as the array that its parameter names.</summary>
+internal sealed class PostgresLists : PgTypeInfoResolverFactory, IPgTypeInfoResolver
+{
+    public override IPgTypeInfoResolver CreateResolver() => this;
+
+    public override IPgTypeInfoResolver? CreateArrayResolver() => null;
+
+    public PgTypeInfo? GetTypeInfo(Type? type, DataTypeName? dataTypeName, PgSerializerOptions options) =>
+        type == typeof(ValueList) && dataTypeName is { } array ? new PgTypeInfo(options, new Converter(), array) : null;
+
+    private sealed class Converter : PgStreamingConverter<ValueList>
+    {
+        public override Size GetSize(SizeContext context, ValueList value, ref object? writeState) => value.Bytes.Length;
+
+        public override void Write(PgWriter writer, ValueList value) => writer.WriteBytes(value.Bytes.Span);
+
+        public override ValueTask WriteAsync(PgWriter writer, ValueList value, CancellationToken cancellationToken = default) => writer.WriteBytesAsync(value.Bytes, cancellationToken);
+
+        public override ValueList Read(PgReader reader) => throw new NotSupportedException();
+
+        public override ValueTask<ValueList> ReadAsync(PgReader reader, CancellationToken cancellationToken = default) => throw new NotSupportedException();
+    }
+}

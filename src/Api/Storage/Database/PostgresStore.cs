@@ -1,0 +1,257 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Storage;
+using Npgsql;
+using NpgsqlTypes;
+using Procedures.Api.Storage.Schema;
+
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>
+/// PostgreSQL: a step is two round trips. The first reads; the second is one batch of prepared statements, which the server takes as one transaction.
+/// Keys, not locks, decide races within a case.
+/// </summary>
+internal sealed class PostgresStore : IStore
+{
+    private static readonly Statement TakeNumbers = new(
+        "insert into case_numbers (prefix, year, last) values ($1, $2, $3) on conflict (prefix, year) do update set last = case_numbers.last + $3 returning last",
+        Column.Str, Column.Int, Column.Int);
+    private static readonly Call[] Begin = [new Statement("begin").With()];
+    // the log is on the disk a moment later, and before any commit that waits for it
+    private static readonly Call[] BeginRepeatable = [.. Begin, new Statement("set local synchronous_commit = off").With()];
+    private static readonly Call Commit = new Statement("commit").With();
+    private static readonly Call Rollback = new Statement("rollback").With();
+
+    private readonly NpgsqlDataSource source;
+    private readonly DbContextOptions<PostgresDb> options;
+    private readonly ICommandWatch? watch;
+    private long steps;
+
+    public PostgresStore(string connectionString, ICommandWatch? watch = null)
+    {
+        this.watch = watch;
+        var settings = new NpgsqlConnectionStringBuilder(connectionString) { MaxAutoPrepare = 120, AutoPrepareMinUsages = 2, NoResetOnClose = true, IncludeErrorDetail = false };
+        var builder = new NpgsqlDataSourceBuilder(settings.ConnectionString);
+#pragma warning disable NPG9001 // plug-ins are experimental in Npgsql, and the only way to send a list as it is
+        builder.AddTypeInfoResolverFactory(new PostgresLists());
+#pragma warning restore NPG9001
+        source = builder.Build();
+        options = new DbContextOptionsBuilder<PostgresDb>().UseNpgsql(source).AddInterceptors(new WithoutNul()).UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking).Options;
+    }
+
+    public string SkipLocked => " for update skip locked";
+
+    // nobody stands in a queue here: whoever commits a step shares processor and disk with the others
+    public long Waited => Interlocked.Read(ref steps);
+
+    public ProceduresDb Open() => new PostgresDb(options);
+
+    public Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone, CancellationToken cancel) => RunAsync(step, Begin, cancel);
+
+    public Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) => RunAsync(step, BeginRepeatable, cancel);
+
+    private async Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, Call[] begin, CancellationToken cancel)
+    {
+        await using var connection = await source.OpenConnectionAsync(cancel);
+        var session = new Session(this, connection, begin, cancel);
+        try
+        {
+            return await step(session);
+        }
+        finally
+        {
+            await session.LeaveAsync();
+        }
+    }
+
+    public async Task ReadAsync(CancellationToken cancel, params Query[] queries)
+    {
+        await using var connection = await source.OpenConnectionAsync(cancel);
+        await ReadAsync(connection, queries, [], cancel);
+    }
+
+    public async Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel)
+    {
+        await using var connection = await source.OpenConnectionAsync(cancel);
+        return await WriteAsync(connection, calls, cancel);
+    }
+
+    // the lock ends with its transaction, also when the host dies
+    public async Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work)
+    {
+        await using var connection = await source.OpenConnectionAsync();
+        await using var transaction = await connection.BeginTransactionAsync();
+        await using var command = new NpgsqlCommand("select pg_advisory_xact_lock(hashtextextended($1, 0))", connection, transaction) { Parameters = { new() { Value = name } } };
+        await command.ExecuteNonQueryAsync();
+        return await work();
+    }
+
+    public bool IsPassing(Exception exception) => exception is NpgsqlException { IsTransient: true } or TimeoutException
+        || exception is PostgresException { SqlState: PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CrashShutdown or PostgresErrorCodes.CannotConnectNow };
+
+    public Task<bool> IsCurrentAsync(CancellationToken cancel) => SchemaVersion.IsCurrentAsync(this, SqlMigrations.Postgres, cancel);
+
+    public async Task MigrateAsync(CancellationToken cancel)
+    {
+        if (await IsCurrentAsync(cancel)) return;
+        await using var connection = await OpenOrCreateAsync(cancel);
+        await SqlMigrations.Postgres.ApplyAsync(connection, cancel: cancel);
+    }
+
+    private async Task<NpgsqlConnection> OpenOrCreateAsync(CancellationToken cancel)
+    {
+        try
+        {
+            return await source.OpenConnectionAsync(cancel);
+        }
+        catch (PostgresException absent) when (absent.SqlState == PostgresErrorCodes.InvalidCatalogName)
+        {
+            await using var db = Open();
+            await db.GetService<IRelationalDatabaseCreator>().CreateAsync(cancel);
+            return await source.OpenConnectionAsync(cancel);
+        }
+    }
+
+    public async Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel)
+    {
+        await using var connection = await source.OpenConnectionAsync(cancel);
+        await using var transaction = await connection.BeginTransactionAsync(cancel);
+        foreach (var table in tables)
+        {
+            await using var copy = await connection.BeginBinaryImportAsync($"copy {table.Name} ({string.Join(", ", table.Columns)}) from stdin (format binary)", cancel);
+            foreach (var row in table.Rows)
+            {
+                await copy.StartRowAsync(cancel);
+                for (var i = 0; i < row.Length; i++)
+                    if (Value(row[i]) is { } value) await copy.WriteAsync(value, TypeOf(table.Types[i]), cancel);
+                    else await copy.WriteNullAsync(cancel);
+            }
+            await copy.CompleteAsync(cancel);
+        }
+        await transaction.CommitAsync(cancel);
+    }
+
+    // It does so by itself too, but only a minute or more after rows have come, and plans for a handful until then. An empty table stays unmeasured: one that is known to be
+    // empty is read from end to end, also by statements that are planned now and used when it is large.
+    public Task MeasureAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0", cancel);
+
+    public Task MeasureGrownAsync(CancellationToken cancel) => MeasureAsync("pg_relation_size(oid) > 0 and pg_relation_size(oid) >= 2 * relpages::bigint * current_setting('block_size')::bigint", cancel);
+
+    private async Task MeasureAsync(string which, CancellationToken cancel)
+    {
+        var tables = new List<string>();
+        await using (var filled = source.CreateCommand($"select quote_ident(relname) from pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r' and {which}"))
+        {
+            await using var reader = await filled.ExecuteReaderAsync(cancel);
+            while (await reader.ReadAsync(cancel)) tables.Add(reader.GetString(0));
+        }
+        if (tables.Count == 0) return;
+        await using var command = source.CreateCommand($"analyze {string.Join(", ", tables)}");
+        await command.ExecuteNonQueryAsync(cancel);
+    }
+
+    public ValueTask DisposeAsync() => source.DisposeAsync();
+
+    // A reader passes over statements without rows of their own: what only begins something is no query.
+    private async Task ReadAsync(NpgsqlConnection connection, Query[] queries, Call[] first, CancellationToken cancel)
+    {
+        await using var batch = Batch(connection, first.Concat(queries.Select(query => query.Call)));
+        await using var reader = await batch.ExecuteReaderAsync(cancel);
+        foreach (var query in queries)
+        {
+            while (await reader.ReadAsync(cancel)) query.Each(new Row(reader));
+            await reader.NextResultAsync(cancel);
+        }
+    }
+
+    private async Task<int[]> WriteAsync(NpgsqlConnection connection, IEnumerable<Call> calls, CancellationToken cancel)
+    {
+        await using var batch = Batch(connection, calls);
+        if (batch.BatchCommands.Count == 0) return [];
+        try
+        {
+            await batch.ExecuteNonQueryAsync(cancel);
+        }
+        catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.UniqueViolation)
+        {
+            throw new LostRace(e);
+        }
+        var touched = new int[batch.BatchCommands.Count];
+        for (var i = 0; i < touched.Length; i++) touched[i] = batch.BatchCommands[i].RecordsAffected;
+        return touched;
+    }
+
+    // Without barriers a batch ends in one Sync: the server runs it as one transaction.
+    private NpgsqlBatch Batch(NpgsqlConnection connection, IEnumerable<Call> calls)
+    {
+        var batch = new NpgsqlBatch(connection);
+        foreach (var call in calls)
+        {
+            var command = new NpgsqlBatchCommand(call.Statement.Sql);
+            for (var i = 0; i < call.Values.Length; i++)
+            {
+                var column = call.Statement.Columns[i];
+                command.Parameters.Add(call.Statement.ListsOf is not null ? new NpgsqlParameter { NpgsqlDbType = NpgsqlDbType.Array | TypeOf(column), Value = call.Values[i] }
+                    : new NpgsqlParameter { NpgsqlDbType = TypeOf(column), Value = Value(call.Values[i]) ?? DBNull.Value });
+            }
+            batch.BatchCommands.Add(command);
+        }
+        watch?.Before(string.Join("; ", batch.BatchCommands.Cast<NpgsqlBatchCommand>().Select(command => command.CommandText)));
+        return batch;
+    }
+
+    private static object? Value(object? value) => value is CaseId id ? id.Value : Call.Plain(value);
+
+    private static NpgsqlDbType TypeOf(Column column) => column switch
+    {
+        Column.Case => NpgsqlDbType.Uuid,
+        Column.Int => NpgsqlDbType.Integer,
+        Column.Long => NpgsqlDbType.Bigint,
+        Column.Str => NpgsqlDbType.Text,
+        Column.Day => NpgsqlDbType.Date,
+        Column.Bytes => NpgsqlDbType.Bytea,
+        Column.Flag => NpgsqlDbType.Boolean,
+    };
+
+    private sealed class Session(PostgresStore store, NpgsqlConnection connection, Call[] begin, CancellationToken cancel) : ITransaction
+    {
+        private bool began;
+
+        public Task ReadAsync(params Query[] queries) => store.ReadAsync(connection, queries, [], cancel);
+
+        // The row of the counter stays locked until the step ends, so that the next one gets the next number.
+        public async Task<int> TakeNumbersAsync(string prefix, int year, int count)
+        {
+            var last = 0;
+            var take = new Query(TakeNumbers.With(prefix, year, count), row => last = row.Int(0));
+            if (began)
+            {
+                await ReadAsync(take);
+            }
+            else
+            {
+                began = true;
+                await store.ReadAsync(connection, [take], begin, cancel);
+            }
+            return last - count + 1;
+        }
+
+        public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) =>
+            began ? store.WriteAsync(connection, calls, cancel) : throw new InvalidOperationException("A step that writes ahead takes a number first.");
+
+        public async Task CommitAsync(IEnumerable<Call> calls)
+        {
+            if (begin != BeginRepeatable) Interlocked.Increment(ref store.steps);
+            var joined = JoinedCalls.Of(calls);
+            await store.WriteAsync(connection, began ? joined.Append(Commit) : joined, cancel);
+            began = false;
+        }
+
+        /// <summary>A step that took a number and then was refused, or failed, gives it back.</summary>
+        public async Task LeaveAsync()
+        {
+            if (!began || connection.State != System.Data.ConnectionState.Open) return;
+            await store.WriteAsync(connection, [Rollback], CancellationToken.None);
+        }
+    }
+}

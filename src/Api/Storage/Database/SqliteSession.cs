@@ -1,0 +1,206 @@
+using System.Globalization;
+using Microsoft.Data.Sqlite;
+using SQLitePCL;
+
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>
+/// A connection with its prepared statements. Used by one thread at a time. Writes bind and step the statement itself: a command of the provider makes a
+/// reader for every row and looks every parameter up by its name, which costs as much as SQLite's own work.
+/// </summary>
+internal sealed class SqliteSession : IDisposable
+{
+    private static readonly string[] Names = [.. Enumerable.Range(1, 2 * ManyStatement.Most).Select(i => "$" + i.ToString(CultureInfo.InvariantCulture))];
+
+    private static readonly Call Begin = new Statement("begin").With(), Commit = new Statement("commit").With();
+    private static readonly object Unknown = new();
+    // milliseconds
+    private const int LongestWait = 10_000;
+    // SQLITE_DBSTATUS_CACHE_WRITE
+    private const int PagesWritten = 9;
+    private const int RowsAtOnce = 25;
+
+    private readonly SqliteConnection connection;
+    private readonly Dictionary<Statement, SqliteCommand> prepared = [];
+    private readonly Dictionary<Statement, Prepared> writes = [];
+    private readonly Dictionary<(Statement, int Rows), Prepared> listed = [];
+    private readonly ICommandWatch? watch;
+
+    /// <param name="cache">kilobytes of pages it keeps; readers are many and have the system's cache behind them</param>
+    public SqliteSession(string connectionString, int cache = 4_000, ICommandWatch? watch = null)
+    {
+        this.watch = watch;
+        connection = new SqliteConnection(connectionString);
+        connection.Open();
+        // A commit is on the disk before anybody is answered; readers never wait for the writer.
+        // Pages come from the log to their places by SqliteLog.
+        using var settings = connection.CreateCommand();
+        settings.CommandText = $"pragma journal_mode = wal; pragma synchronous = full; pragma wal_autocheckpoint = 0; pragma busy_timeout = {LongestWait.ToString(CultureInfo.InvariantCulture)}; pragma cache_size = -{cache.ToString(CultureInfo.InvariantCulture)}; pragma temp_store = memory;";
+        settings.ExecuteNonQuery();
+    }
+
+    public void Read(IEnumerable<Query> queries)
+    {
+        foreach (var query in queries)
+        {
+            using var reader = Bind(query.Call).ExecuteReader();
+            while (reader.Read()) query.Each(new Row(reader));
+        }
+    }
+
+    /// <summary>The same as of one moment, which also costs less: else each question looks anew at what others have written meanwhile.</summary>
+    public void ReadTogether(Query[] queries)
+    {
+        if (queries.Length < 2)
+        {
+            Read(queries);
+            return;
+        }
+        Run(Begin);
+        try
+        {
+            Read(queries);
+        }
+        finally
+        {
+            Run(Commit);
+        }
+    }
+
+    /// <summary>Runs a statement that answers no rows; how many it touched.</summary>
+    public int Execute(Call call)
+    {
+        watch?.Before(call.Statement.Sql);
+        return call.Statement.ListsOf is { } one ? Run(one, call.Values) : Run(call);
+    }
+
+    private int Run(Call call)
+    {
+        var (statement, places, bound) = Prepare(call.Statement);
+        for (var i = 0; i < call.Values.Length; i++)
+        {
+            // rows of one table that come one after the other have most in common, and a statement keeps what it was given; bytes may have been changed in their place
+            if (call.Statement.Columns[i] != Column.Bytes && Equals(bound[i], call.Values[i])) continue;
+            bound[i] = Unknown;
+            Check(SqliteValues.Bind(statement, places[i], Call.Plain(call.Values[i])));
+            bound[i] = call.Values[i];
+        }
+        return Step(statement);
+    }
+
+    /// <summary>Rows that come column by column. Within one statement SQLite stays where it has put the last key of each index, and the next one mostly follows it.</summary>
+    private int Run(Statement one, object?[] lists)
+    {
+        // of each column where its next value stands, and the one that the statement still has in that place
+        var (count, touched, next, kept) = (((ValueList)lists[0]!).Count, 0, new int[lists.Length], new int[lists.Length]);
+        Array.Fill(next, ValueList.First);
+        for (var (row, before) = (0, 0); row < count; row += before)
+        {
+            var rows = count - row >= RowsAtOnce ? RowsAtOnce : 1;
+            var (statement, places, _) = PrepareRows(one, rows);
+            for (var column = 0; column < lists.Length; column++)
+            {
+                var (list, at, was) = ((ValueList)lists[column]!, next[column], kept[column]);
+                for (var i = 0; i < rows; i++)
+                {
+                    var entry = list.At(at);
+                    var old = rows == before ? list.At(was) : [];
+                    if (!entry.SequenceEqual(old)) Check(SqliteValues.Bind(statement, places[i * lists.Length + column], one.Columns[column], entry));
+                    (at, was) = (at + entry.Length, was + old.Length);
+                }
+                (kept[column], next[column]) = (next[column], at);
+            }
+            (touched, before) = (touched + Step(statement), rows);
+        }
+        return touched;
+    }
+
+    private Prepared Prepare(Statement statement) => writes.TryGetValue(statement, out var prepared) ? prepared : writes[statement] = Prepare(statement.Sql, statement.Columns.Length);
+
+    // "or fail": SQLite keeps no copy of each page to take back this one statement, for the whole step is taken back when it fails
+    private Prepared PrepareRows(Statement one, int rows) => listed.TryGetValue((one, rows), out var prepared) ? prepared
+        : listed[(one, rows)] = Prepare(one.OfRows(rows).Sql.Replace("insert into", "insert or fail into", StringComparison.Ordinal), one.Columns.Length * rows);
+
+    private Prepared Prepare(string sql, int parameters)
+    {
+        Check(raw.sqlite3_prepare_v2(connection.Handle, sql, out var made));
+        // SQLite numbers $2 before $1 where it stands first
+        return new(made, [.. Names.Take(parameters).Select(name => raw.sqlite3_bind_parameter_index(made, name))], new object?[parameters]);
+    }
+
+    private int Step(sqlite3_stmt statement)
+    {
+        var result = raw.sqlite3_step(statement);
+        if (result is not (raw.SQLITE_DONE or raw.SQLITE_ROW))
+        {
+            var failed = Failed(result);
+            raw.sqlite3_reset(statement);
+            throw failed;
+        }
+        raw.sqlite3_reset(statement);
+        return raw.sqlite3_changes(connection.Handle);
+    }
+
+    /// <summary>So many pages have gone to the log since it was asked last.</summary>
+    public int TakeWritten() => raw.sqlite3_db_status(connection.Handle, PagesWritten, out var pages, out _, 1) == raw.SQLITE_OK ? pages : 0;
+
+    /// <summary>Brings pages of the log to their places: all of them, or as many as others leave it within that time. What it cannot bring is as safe in the log.</summary>
+    /// <param name="wait">milliseconds</param>
+    /// <returns>false: somebody was in the way</returns>
+    public bool Checkpoint(int mode, int wait)
+    {
+        _ = raw.sqlite3_busy_timeout(connection.Handle, wait);
+        var result = raw.sqlite3_wal_checkpoint_v2(connection.Handle, "main", mode, out _, out _);
+        _ = raw.sqlite3_busy_timeout(connection.Handle, LongestWait);
+        return result == raw.SQLITE_OK;
+    }
+
+    public void Execute(string sql)
+    {
+        using var command = connection.CreateCommand();
+        command.CommandText = sql;
+        watch?.Before(sql);
+        command.ExecuteNonQuery();
+    }
+
+    public void Dispose()
+    {
+        foreach (var command in prepared.Values) command.Dispose();
+        foreach (var write in writes.Values.Concat(listed.Values)) write.Statement.Dispose();
+        connection.Dispose();
+    }
+
+    private SqliteCommand Bind(Call call)
+    {
+        if (!prepared.TryGetValue(call.Statement, out var command))
+        {
+            command = connection.CreateCommand();
+            command.CommandText = call.Statement.Sql;
+            for (var i = 0; i < call.Statement.Columns.Length; i++) command.Parameters.Add(new SqliteParameter(Names[i], TypeOf(call.Statement.Columns[i])));
+            prepared.Add(call.Statement, command);
+        }
+        for (var i = 0; i < call.Values.Length; i++) command.Parameters[i].Value = Value(call.Values[i]);
+        watch?.Before(call.Statement.Sql);
+        return command;
+    }
+
+    private void Check(int result)
+    {
+        if (result != raw.SQLITE_OK) throw Failed(result);
+    }
+
+    private SqliteException Failed(int result) =>
+        new(raw.sqlite3_errmsg(connection.Handle).utf8_to_string(), result & 0xFF, raw.sqlite3_extended_errcode(connection.Handle));
+
+    private static object Value(object? value) => value is CaseId id ? id.Value.ToByteArray(bigEndian: true) : Call.Plain(value) ?? DBNull.Value;
+
+    private static SqliteType TypeOf(Column column) => column switch
+    {
+        Column.Case or Column.Bytes => SqliteType.Blob,
+        Column.Int or Column.Long or Column.Flag => SqliteType.Integer,
+        Column.Str or Column.Day => SqliteType.Text,
+    };
+
+    /// <param name="Bound">the values of the last time; at first all are null, as in the statement</param>
+    private sealed record Prepared(sqlite3_stmt Statement, int[] Places, object?[] Bound);
+}

@@ -1,0 +1,122 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Text;
+
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>
+/// The values of one column in many rows, as one run of bytes: a block waits for its commit, and the collector would copy every value that is an object of its own. The bytes are an array
+/// as PostgreSQL takes it: a head, then each value behind its length, numbers with the highest byte first, and -1 as the length of one that is missing.
+/// </summary>
+internal sealed class ValueList(Column column)
+{
+    /// <summary>Where the first value stands.</summary>
+    public const int First = 20;
+
+    private const int Missing = -1;
+    private static readonly int DayZero = new DateOnly(2000, 1, 1).DayNumber;
+
+    private byte[] bytes = ArrayPool<byte>.Shared.Rent(4_096);
+    private int start, length = First;
+    private bool misses;
+
+    public int Count { get; private set; }
+
+    /// <summary>Complete after <see cref="Finish"/>.</summary>
+    public ReadOnlyMemory<byte> Bytes => bytes.AsMemory(start, length);
+
+    /// <param name="value">one of our own types or a plain one</param>
+    public void Add(object? value)
+    {
+        Count++;
+        if (value is null)
+        {
+            misses = true;
+            BinaryPrimitives.WriteInt32BigEndian(Take(sizeof(int)), Missing);
+            return;
+        }
+        switch (column)
+        {
+            case Column.Case: ((CaseId)value).Value.TryWriteBytes(Next(16), bigEndian: true, out _); break;
+            case Column.Int: BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), checked((int)Call.Number(value))); break;
+            case Column.Long: BinaryPrimitives.WriteInt64BigEndian(Next(sizeof(long)), Call.Number(value)); break;
+            case Column.Str: Add((string)Call.Plain(value)!); break;
+            case Column.Day: BinaryPrimitives.WriteInt32BigEndian(Next(sizeof(int)), ((DateOnly)value).DayNumber - DayZero); break;
+            case Column.Bytes: ((byte[])value).CopyTo(Next(((byte[])value).Length)); break;
+            case Column.Flag: Next(1)[0] = (bool)value ? (byte)1 : (byte)0; break;
+        }
+    }
+
+    /// <summary>Lays the lists of one statement side by side in an array that is lent; nothing can be added after it.</summary>
+    public static ValueList[] Finish(ValueList[] lists)
+    {
+        var (all, at) = (ArrayPool<byte>.Shared.Rent(lists.Sum(list => list.length)), 0);
+        foreach (var list in lists)
+        {
+            list.WriteHead();
+            list.Bytes.CopyTo(all.AsMemory(at));
+            ArrayPool<byte>.Shared.Return(list.bytes);
+            (list.bytes, list.start, at) = (all, at, at + list.length);
+        }
+        return lists;
+    }
+
+    /// <summary>The lists of these calls are written and never read again. Who does not say so leaves them to the collector.</summary>
+    public static void GiveBack(IEnumerable<Call> calls)
+    {
+        foreach (var call in calls.Where(call => call.Statement.ListsOf is not null))
+        {
+            var lent = ((ValueList)call.Values[0]!).bytes;
+            foreach (var list in call.Values.Cast<ValueList>()) list.bytes = [];
+            ArrayPool<byte>.Shared.Return(lent);
+        }
+    }
+
+    /// <summary>The value that stands there, with its length in front: the next one follows it.</summary>
+    public ReadOnlySpan<byte> At(int at) => bytes.AsSpan(start + at, sizeof(int) + Math.Max(BinaryPrimitives.ReadInt32BigEndian(bytes.AsSpan(start + at)), 0));
+
+    /// <param name="entry">what <see cref="At"/> gives</param>
+    /// <returns>false: it is missing</returns>
+    public static bool Holds(ReadOnlySpan<byte> entry, out ReadOnlySpan<byte> value)
+    {
+        value = entry[sizeof(int)..];
+        return BinaryPrimitives.ReadInt32BigEndian(entry) != Missing;
+    }
+
+    public static DateOnly DayOf(ReadOnlySpan<byte> value) => DateOnly.FromDayNumber(BinaryPrimitives.ReadInt32BigEndian(value) + DayZero);
+
+    private void WriteHead()
+    {
+        // one dimension, whether any is missing, PostgreSQL's number of the type, how many, counted from 1
+        ReadOnlySpan<int> head = [1, misses ? 1 : 0, TypeOf(column), Count, 1];
+        for (var i = 0; i < head.Length; i++) BinaryPrimitives.WriteInt32BigEndian(bytes.AsSpan(i * sizeof(int)), head[i]);
+    }
+
+    private void Add(string text) => Encoding.UTF8.GetBytes(text, Next(Encoding.UTF8.GetByteCount(text)));
+
+    /// <summary>Room for a value of that size.</summary>
+    private Span<byte> Next(int size)
+    {
+        var room = Take(sizeof(int) + size);
+        BinaryPrimitives.WriteInt32BigEndian(room, size);
+        return room[sizeof(int)..];
+    }
+
+    private Span<byte> Take(int size)
+    {
+        if (length + size > bytes.Length)
+        {
+            var larger = ArrayPool<byte>.Shared.Rent(2 * (length + size));
+            bytes.AsSpan(0, length).CopyTo(larger);
+            ArrayPool<byte>.Shared.Return(bytes);
+            bytes = larger;
+        }
+        length += size;
+        return bytes.AsSpan(length - size, size);
+    }
+
+    private static int TypeOf(Column column) => column switch
+    {
+        Column.Case => 2950, Column.Int => 23, Column.Long => 20, Column.Str => 25, Column.Day => 1082, Column.Bytes => 17, Column.Flag => 16,
+    };
+}

@@ -1,0 +1,118 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Setup;
+using Procedures.Checks;
+using Procedures.Definitions;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Designing;
+
+/// <summary>The procedures of this installation, all versions.</summary>
+public sealed class DefinitionStore
+{
+    // a version behind one that is here already is not the one in force, nor is one of a procedure that the office has stopped using
+    private static readonly Statement Insert = new(
+        """
+        insert into definitions (version_id, procedure, version, published, name, json, created_at, revision, saved_at, author_name, published_at)
+        select $1, $2, $3, $4 and not exists (select 1 from definitions where procedure = $2 and version > $3)
+          and (exists (select 1 from definitions where procedure = $2 and published) or not exists (select 1 from definitions where procedure = $2 and published_at is not null)), $5, $6, $7,
+        (select coalesce(max(revision), 0) + 1 from definitions where procedure = $2), $7, '', $8 on conflict do nothing
+        """, Str, Str, Int, Flag, Str, Str, Long, Long);
+    internal static readonly Statement Supersede = new(
+        "update definitions set published = $3 where procedure = $2 and version_id <> $1 and published and exists (select 1 from definitions where version_id = $1 and published)", Str, Str, Flag);
+    private static readonly Statement ReadJson = new("select json from definitions where version_id = $1", Str);
+    internal static readonly Statement MoveVersion = new("update register_version set version = version + 1 where id = 1");
+
+    private readonly IStore store;
+    private readonly ReferenceDataCache register;
+    private readonly TimeProvider time;
+
+    internal DefinitionStore(IStore store, ReferenceDataCache register, TimeProvider time) => (this.store, this.register, this.time) = (store, register, time);
+
+    /// <summary>The latest published version of each procedure that can be begun.</summary>
+    public IReadOnlyList<Definition> Published => [.. register.Current.Definitions.Published];
+
+    public Definition? Latest(string procedure) => register.Current.Definitions.Latest(procedure);
+
+    /// <summary>A version that was published once; null when there is none.</summary>
+    public Definition? Find(string versionId) => register.Current.Definitions.Find(versionId);
+
+    /// <summary>The version of a case; refuses one that is not here.</summary>
+    public Definition Get(string procedure, string versionId) =>
+        register.Current.Definitions.Find(versionId) ?? throw new KeyNotFoundException($"There is no version {versionId} of {procedure}.");
+
+    /// <summary>The file as it was imported.</summary>
+    public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default)
+    {
+        string? json = null;
+        await store.ReadAsync(cancel, new Query(ReadJson.With(versionId), row => json = row.Text(0)));
+        return json;
+    }
+
+    /// <summary>Adds a version; one that is here already stays as it is, for published versions never change.</summary>
+    /// <returns>false when it was here</returns>
+    /// <exception cref="DefinitionRefusedException">To be published, and an error stands in the way: no case could run it to its end.</exception>
+    public async Task<bool> ImportAsync(string json, bool publish, CancellationToken cancel = default)
+    {
+        var document = WorkflowDocument.Parse(json);
+        if (publish && DefinitionChecks.Errors(document, register.CheckFacts()) is { IsEmpty: false } errors) throw new DefinitionRefusedException(errors);
+        var touched = await store.WriteAsync([.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()], cancel);
+        if (touched[0] == 0) return false;
+        await register.RefreshAsync(cancel);
+        return true;
+    }
+
+    /// <summary>The drawings that come with the program: all new ones in one commit, or none. A changed drawing comes with a new version.</summary>
+    internal async Task ImportFilesAsync(string folder, CancellationToken cancel)
+    {
+        var files = await NewFilesAsync(folder, cancel);
+        if (files.Count == 0) return;
+        // one may open cases of another, so each is checked as if all were here
+        var definitions = register.Current.Definitions.With(files.Select(file => file.Definition));
+        var facts = ReferenceDataCache.CheckFacts(register.Current with { Definitions = definitions }, today: null);
+        foreach (var file in files)
+        {
+            if (DefinitionChecks.Errors(file.Document, facts) is { IsEmpty: false } errors)
+                throw new ConfigurationFaultException($"{file.Path}: {new DefinitionRefusedException(errors).Message}");
+        }
+        await store.WriteAsync([.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()], cancel);
+        await register.ReloadAsync(definitions, cancel);
+    }
+
+    private sealed record ShippedFile(string Path, string Json, WorkflowDocument Document, Definition Definition);
+
+    private async Task<List<ShippedFile>> NewFilesAsync(string folder, CancellationToken cancel)
+    {
+        var files = new List<ShippedFile>();
+        foreach (var path in Directory.EnumerateFiles(folder, "workflow.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        {
+            var json = await File.ReadAllTextAsync(path, cancel);
+            using var plain = JsonDocument.Parse(json);
+            if (plain.RootElement.TryGetProperty("id", out var id) && register.Current.Definitions.Has(id.GetString() ?? "")) continue;
+            var document = WorkflowDocument.Parse(json);
+            files.Add(new(path, json, document, document.ToDefinition()));
+        }
+        return files;
+    }
+
+    /// <summary>The first call inserts the version, and touches no row when it is here already.</summary>
+    private Call[] Adding(Definition definition, string json, bool publish)
+    {
+        var now = Instant.From(time.GetUtcNow());
+        return
+        [
+            Insert.With(definition.VersionId, definition.Id, definition.Version, publish, definition.Name.Vi, json, now, publish ? now : null),
+            Supersede.With(definition.VersionId, definition.Id, false),
+            .. publish ? SwitchStore.OfNew(definition) : [],
+        ];
+    }
+}
+
+/// <summary>A drawing that may not be published; says why, problem by problem.</summary>
+public sealed class DefinitionRefusedException(ImmutableArray<DefinitionProblem> problems)
+    : Exception("Không công bố được quy trình. / The procedure cannot be published.\n" + string.Join('\n', problems.Select(problem => $"{problem.Path}: {problem.Sentence.Vi} / {problem.Sentence.En}")))
+{
+    public ImmutableArray<DefinitionProblem> Problems { get; } = problems;
+}

@@ -1,0 +1,115 @@
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Figures;
+using Procedures.Organisations;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Figures;
+
+/// <summary>
+/// The register's people in memory, as figures count them. Rows are only ever added, so a count says whether there is anything new, and then only the histories of those are
+/// read to whom something was added.
+/// </summary>
+public sealed class MemberBookCache : IDisposable
+{
+    /// <summary>Two hosts write at once, and a row with a lower number may come later: so far back it is looked for.</summary>
+    private const int Overlap = 1_000;
+
+    private static readonly Statement ReadCount = new("select count(*) from member_rows");
+    private static readonly Statement ReadAll = new("select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows order by person, id");
+    private static readonly Statement ReadSince = new(
+        "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1) order by person, id", Long);
+
+    private readonly IStore store;
+    private readonly SemaphoreSlim reading = new(1);
+    private volatile Known? known;
+
+    internal MemberBookCache(IStore store) => this.store = store;
+
+    /// <summary>As the register is now. The first time takes a second for a province.</summary>
+    public async Task<MemberBook> CurrentAsync(CancellationToken cancel = default)
+    {
+        var rows = await CountAsync(cancel);
+        if (known is { } now && now.Rows >= rows) return now.Book;
+        await reading.WaitAsync(cancel);
+        try
+        {
+            if (known is { } meanwhile && meanwhile.Rows >= rows) return meanwhile.Book;
+            if (known is { } before && rows - before.Rows <= Overlap && await AddAsync(before, cancel) is var added && added.Rows >= rows) known = added;
+            else known = await ReadAllAsync(cancel);
+            return known.Book;
+        }
+        finally
+        {
+            reading.Release();
+        }
+    }
+
+    private async Task<long> CountAsync(CancellationToken cancel)
+    {
+        var rows = 0L;
+        await store.ReadAsync(cancel, new Query(ReadCount.With(), row => rows = row.Long(0)));
+        return rows;
+    }
+
+    private async Task<Known> ReadAllAsync(CancellationToken cancel)
+    {
+        var histories = new Histories(0);
+        await store.ReadAsync(cancel, new Query(ReadAll.With(), histories.Add));
+        var stretches = histories.End();
+        return new(MemberBook.Of(stretches), histories.Rows, histories.Last, [.. histories.Recent.Where(id => id > histories.Last - Overlap)]);
+    }
+
+    private async Task<Known> AddAsync(Known before, CancellationToken cancel)
+    {
+        var from = Math.Max(0, before.Last - Overlap);
+        var histories = new Histories(from);
+        await store.ReadAsync(cancel, new Query(ReadSince.With(from), histories.Add));
+        var stretches = histories.End();
+        return new(before.Book.With(histories.People, stretches), before.Rows + histories.Recent.Count(id => !before.Recent.Contains(id)), Math.Max(before.Last, histories.Last),
+            [.. before.Recent.Concat(histories.Recent).Where(id => id > histories.Last - Overlap)]);
+    }
+
+    public void Dispose() => reading.Dispose();
+
+    /// <param name="Rows">how many rows it was read from</param>
+    /// <param name="Recent">the latest of them</param>
+    private sealed record Known(MemberBook Book, long Rows, long Last, ImmutableHashSet<long> Recent);
+
+    /// <summary>Puts the rows of each person together.</summary>
+    private sealed class Histories(long from)
+    {
+        private static readonly Instant Always = new(long.MaxValue);
+        private readonly List<MemberRow> one = [];
+        private readonly List<CountedMember> stretches = [];
+
+        public List<PersonId> People { get; } = [];
+        public List<long> Recent { get; } = [];
+        public long Rows { get; private set; }
+        public long Last { get; private set; }
+
+        public void Add(Row row)
+        {
+            var person = row.Person(5);
+            if (one.Count > 0 && one[0].Person != person) Close();
+            one.Add(MemberJson.Read(row));
+            var id = row.Long(6);
+            (Rows, Last) = (Rows + 1, Math.Max(Last, id));
+            if (id > from) Recent.Add(id);
+        }
+
+        public List<CountedMember> End()
+        {
+            if (one.Count > 0) Close();
+            return stretches;
+        }
+
+        private void Close()
+        {
+            People.Add(one[0].Person);
+            stretches.AddRange(CountedMember.Of(one, Always));
+            one.Clear();
+        }
+    }
+}

@@ -1,0 +1,32 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Definitions;
+using Procedures.Meetings;
+using Procedures.Running;
+using Procedures.Steps;
+
+namespace Procedures.Api.Storage.Meetings;
+
+/// <summary>The meetings that cells owe for a month or a quarter, through the gate: whoever sees fewer cases is told of fewer.</summary>
+public sealed class MeetingStore
+{
+    private readonly IStore store;
+
+    internal MeetingStore(IStore store) => this.store = store;
+
+    /// <summary>One for each cell and period that has a case; who was not concerned after all is left out.</summary>
+    public async Task<ImmutableArray<PeriodMeeting>> OfAsync(ReadScope scope, string procedure, IReadOnlyCollection<string> periods, CancellationToken cancel = default)
+    {
+        await using var db = store.Open();
+        var rows = await db.CasesVisibleTo(scope).Where(row => row.Procedure == procedure && row.Period != null && periods.Contains(row.Period) && row.Outcome != PeriodEnds.OutOfScope)
+            .Select(row => new { row.Organisation, Period = row.Period!, row.Outcome, Sheet = db.Meetings.Where(meeting => meeting.CaseId == row.Id).OrderByDescending(meeting => meeting.Entry).Select(meeting => meeting.Sheet).FirstOrDefault() })
+            .ToListAsync(cancel);
+        return [.. rows.Select(row => row.Sheet is { } sheet && row.Outcome == PeriodMeeting.Held ? Read(row.Organisation, row.Period, row.Outcome, JsonElement.Parse(sheet)) : new PeriodMeeting(row.Organisation, row.Period, row.Outcome))];
+    }
+
+    private static PeriodMeeting Read(OrganisationId cell, string period, string outcome, JsonElement sheet) =>
+        new(cell, period, outcome, Value.At(sheet, VoteSheetFields.Attended).Whole ?? 0, Value.At(sheet, VoteSheetFields.Expected).Whole ?? 0);
+}

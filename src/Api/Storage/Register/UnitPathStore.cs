@@ -1,0 +1,83 @@
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Organisations;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Register;
+
+/// <summary>After a reorganisation: the ways of cases, work and people follow the tree as it stands today. What was decided is left alone.</summary>
+public sealed class UnitPathStore
+{
+    // a way ends with the organisation itself: only whose way does not lead there as it did has to be looked for
+    private static readonly Statement OfCases = new("select distinct unit_path from cases");
+    private static readonly Statement OfCasesOn = new("select distinct organisation from cases where unit_path = $1", Str);
+    private static readonly Statement OfPersons = new("select distinct unit_path from persons");
+    private static readonly Statement OfPersonsOn = new("select distinct cell from persons where unit_path = $1", Str);
+    private static readonly Statement MoveCases = new("update cases set unit_path = $2 where organisation = $1 and unit_path <> $2", Int, Str);
+    private static readonly Statement MoveWork = new("update work_items set unit_path = $2 where case_id in (select id from cases where organisation = $1) and unit_path <> $2", Int, Str);
+    private static readonly Statement MoveDeadlines = new("update deadlines set unit_path = $2 where case_id in (select id from cases where organisation = $1) and unit_path <> $2", Int, Str);
+    private static readonly Statement MovePersons = new("update persons set unit_path = $2 where cell = $1 and unit_path <> $2", Int, Str);
+
+    private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases");
+
+    private static readonly Statement MoveRecords = new("update records set unit_path = $2 where unit_path <> $2 and (organisation = $1 or person in (select id from persons where cell = $1))", Int, Str);
+
+    private readonly IStore store;
+    private readonly ReferenceDataCache register;
+
+    internal UnitPathStore(IStore store, ReferenceDataCache register) => (this.store, this.register) = (store, register);
+
+    /// <returns>how many organisations lay elsewhere</returns>
+    public async Task<int> RewriteAsync(DateOnly today, CancellationToken cancel = default)
+    {
+        var directory = (await register.RefreshAsync(cancel)).Directory;
+        var (cases, persons) = (await MovedAsync(OfCases, OfCasesOn), await MovedAsync(OfPersons, OfPersonsOn));
+        foreach (var moved in cases)
+        {
+            var path = directory.PathAt(moved, today);
+            await store.WriteAsync([MoveCases.With(moved, path), MoveWork.With(moved, path), MoveDeadlines.With(moved, path)], cancel);
+        }
+        await MoveSubCasesAsync(directory, today, cancel);
+        foreach (var moved in persons) await store.WriteAsync([MovePersons.With(moved, directory.PathAt(moved, today)), MoveRecords.With(moved, directory.PathAt(moved, today))], cancel);
+        return cases.Union(persons).Count();
+
+        async Task<HashSet<OrganisationId>> MovedAsync(Statement ways, Statement on)
+        {
+            var (old, moved) = (new List<string>(), new HashSet<OrganisationId>());
+            await store.ReadAsync(cancel, new Query(ways.With(), row =>
+            {
+                if (!Leads(row.Text(0))) old.Add(row.Text(0));
+            }));
+            foreach (var way in old) await store.ReadAsync(cancel, new Query(on.With(way), row => moved.Add(row.Organisation(0))));
+            moved.RemoveWhere(id => directory.Find(id) is null);
+            return moved;
+        }
+
+        bool Leads(string way) => EndOf(way) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) == way;
+    }
+
+    /// <summary>The organisation to which a way leads.</summary>
+    private static OrganisationId? EndOf(string path) => int.TryParse(path.TrimEnd('/').Split('/')[^1], out var id) ? new OrganisationId(id) : null;
+
+    /// <summary>Who is in a campaign keeps his row, and is counted in his new unit from now on.</summary>
+    private async Task MoveSubCasesAsync(OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
+    {
+        var moved = new List<(CaseId Campaign, string From, OrganisationId Organisation)>();
+        await store.ReadAsync(cancel, new Query(OfSubCases.With(), row =>
+        {
+            var from = row.Text(1);
+            if (EndOf(from) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) != from) moved.Add((row.Case(0), from, id));
+        }));
+        foreach (var (campaign, from, organisation) in moved)
+        {
+            var to = directory.PathAt(organisation, today);
+            // some of its rows may be there already: they are counted anew with the others
+            await store.WriteAsync(
+            [
+                SubCaseStatements.HoldUnit.With(campaign, from), SubCaseStatements.HoldUnit.With(campaign, to), SubCaseStatements.UncountUnit.With(campaign, from), SubCaseStatements.UncountUnit.With(campaign, to),
+                SubCaseStatements.MoveUnit.With(campaign, from, to, directory.Place(Places.Grassroots, organisation, today) ?? organisation), SubCaseStatements.CountUnit.With(campaign, to),
+            ], cancel);
+        }
+    }
+}

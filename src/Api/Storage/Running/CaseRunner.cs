@@ -1,0 +1,255 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using System.Text.Json;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>
+/// One step, end to end: reads the case, lets the engine decide, writes everything that follows in one commit. A lost race is decided again from the
+/// new state; a lost connection is tried again; nobody is answered before the commit.
+/// </summary>
+public sealed partial class CaseRunner
+{
+    private const int MostTries = 12;
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly Answer NothingToDo = new(null, null);
+
+    private readonly IStore store;
+    private readonly ReferenceDataCache register;
+    private readonly SettingStore settings;
+    private readonly CaseClock clock;
+
+    internal CaseRunner(IStore store, ReferenceDataCache register, SettingStore settings, CaseClock clock) =>
+        (this.store, this.register, this.settings, this.clock) = (store, register, settings, clock);
+
+    /// <summary>Gives a command to a case.</summary>
+    public async Task<RunResult> HandleAsync(CaseId @case, Command command, Idempotency? idempotency = null, CancellationToken cancel = default)
+    {
+        var attempt = new Attempt { Command = command };
+        var result = await PersistAsync(() => store.RunAsync(session => OnceAsync(session, attempt.Lost, idempotency, () => StepAsync(session, @case, attempt, idempotency)), attempt.Alone, cancel), cancel, lost: attempt.Forget);
+        if (attempt.Alone && TreeChanged is { } follow) await follow();
+        await ToldAsync([result], cancel);
+        return result;
+    }
+
+    /// <summary>The restricted cases because of which somebody was refused hear of it.</summary>
+    internal async Task TellOfAttemptAsync(PersonId person, CancellationToken cancel = default)
+    {
+        var open = new List<CaseId>();
+        await store.ReadAsync(cancel, new Query(StepStatements.ReadRestricted.With(person), row => open.Add(row.Case(0))));
+        foreach (var @case in open) await HandleAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
+    }
+
+    /// <summary>A step gave or ended posts, or changed the tree: open work follows, as after a change by hand.</summary>
+    internal Func<Task>? TreeChanged { get; init; }
+
+    /// <summary>
+    /// Answers a request that came before with the same answer. Almost none does, so nobody asks beforehand: its key lets nothing be written twice, and the
+    /// answer is looked for after that, or when there was nothing to write.
+    /// </summary>
+    private static async Task<RunResult> OnceAsync(ITransaction session, bool lost, Idempotency? idempotency, Func<Task<RunResult>> step)
+    {
+        if (idempotency is null) return await step();
+        if (lost && await RepeatedAsync(session, idempotency) is { } before) return before;
+        return await step() is var result && result is RunResult.Done { Wrote: true } ? result : await RepeatedAsync(session, idempotency) ?? result;
+    }
+
+    private static async Task<RunResult?> RepeatedAsync(ITransaction session, Idempotency idempotency)
+    {
+        Answered? answered = null;
+        await session.ReadAsync(new Query(StepStatements.ReadIdempotency.With(idempotency.Request), row => answered = Answered.Read(row)));
+        if (answered is null) return null;
+        if (!answered.Body.AsSpan().SequenceEqual(idempotency.Body)) return new RunResult.Refused(Idempotency.KeyReused);
+        return await StateAsync(session.ReadAsync, answered.Case) is { } @case ? new RunResult.Done(@case, answered.Answer, answered.Entry, Repeated: true) : new RunResult.NotFound();
+    }
+
+    private async Task<RunResult> StepAsync(ITransaction session, CaseId id, Attempt attempt, Idempotency? idempotency)
+    {
+        // posts and the tree are changed one after the other over all hosts, by cases as by hand
+        if (attempt.Alone) await AuditLog.NextAsync(session, 0);
+        CaseState? before = null;
+        string unitPath = "";
+        byte[] head = [];
+        long version = 0;
+        var closedAt = 0;
+        await session.ReadAsync(new Query(StepStatements.ReadCase.With(id), row =>
+        {
+            before = StoredCases.StateOf(row, 0);
+            if (before is null) closedAt = row.Int(1);
+            unitPath = row.Text(2);
+            head = row.Bytes(3);
+            version = row.Long(4);
+        }));
+        if (closedAt > 0) before = await StoredCases.ClosedAsync(session.ReadAsync, id, closedAt);
+        if (before is null) return new RunResult.NotFound();
+        if (attempt is { Head: { } written, Done: { } answered } && await WasWrittenAsync(session, id, answered.Entry, written)) return answered;
+
+        var now = clock.Now;
+        var current = await register.AtAsync(version, session.ReadAsync);
+        var definition = Deciding.DefinitionFor(attempt.Command, before, current.Definitions);
+        // A lost race is decided again only while the item is the one that the person saw.
+        if (attempt.Command is CompleteWorkItem { Version: null } done && before.WorkItems.GetValueOrDefault(done.WorkItem) is { } item) attempt.Command = done with { Version = item.Version };
+
+        var facts = current.Facts();
+        var loader = new FactLoader(session.ReadAsync, now) { Case = id };
+        StepRows rows;
+        Accepted accepted;
+        ImmutableArray<(string Field, byte[] Key)> identities;
+        ImmutableArray<(CaseId Case, AnswerAlike Command)> follow;
+        try
+        {
+            var decision = await Deciding.DecideAsync(before, definition, facts, attempt.Command, now, current, loader, session.ReadAsync);
+            if (decision is Refused refused)
+            {
+                if (await HasMovedAsync(session, before)) throw new LostRace();
+                return new RunResult.Refused(refused.Refusal) { Barred = refused.Barred };
+            }
+            accepted = (Accepted)decision;
+            if (accepted.Events.IsEmpty) return new RunResult.Done(before, accepted.Answer, before.Version) { Wrote = false };
+            var others = accepted.Events.Only<OtherOpened>().ToArray();
+            // whoever takes numbers of another procedure does so alone
+            if (!attempt.Alone && (EffectRows.ChangesTree(accepted.Events) || others.Length > 0))
+            {
+                attempt.Alone = true;
+                throw new LostRace();
+            }
+
+            identities = StepRows.Identities(accepted, definition, settings.SubjectKey);
+            foreach (var identity in identities)
+            {
+                CaseId? other = null;
+                await session.ReadAsync(new Query(StepStatements.ReadOpenSubject.With(before.Procedure, identity.Key), row => other = row.Case(0)));
+                if (other is null || other == id) continue;
+                return definition.Class.IsNeedToKnow() ? new RunResult.Refused(Refusal.At(identity.Field, Refusal.SpeakFirst.Code, Refusal.SpeakFirst.Sentence)) : new RunResult.Refused(Refusal.At(identity.Field, AlreadyOpen.Code, AlreadyOpen.Sentence), other);
+            }
+
+            rows = await RowsAsync(before, accepted, attempt.Command, definition, current, loader, now, unitPath, head, idempotency);
+            foreach (var other in others)
+            {
+                var (opened, more) = await OpenAsync(session.ReadAsync, NumbersOf(session), other.Procedure, new OpenCase(CaseIds.New(), other.Organisation, other.Subject, other.Data) { By = Actor.Clock }, null);
+                // one that is open already goes on; a procedure that is not in use opens nothing
+                if (opened is RunResult.Refused { Refusal: var no } && no.Code != AlreadyOpen.Code) return new RunResult.Refused(no);
+                foreach (var call in more?.Calls ?? []) rows.Add(call);
+            }
+            foreach (var handed in accepted.Events.Only<PapersHandedOver>())
+                foreach (var call in await TakenOverAsync(session, handed, TakeOverPapers.Of(accepted.State, handed, attempt.Command.By), current, now)) rows.Add(call);
+            follow = await AnswerJoinedAsync(session, accepted, definition, attempt.Command.By, current, now, rows);
+        }
+        catch (InvalidOperationException torn)
+        {
+            if (await HasMovedAsync(session, before)) throw new LostRace(torn);
+            throw;
+        }
+        if (!accepted.State.IsClosed) foreach (var identity in identities) rows.Add(StepStatements.KeepSubject.With(before.Procedure, identity.Key, id));
+        var result = new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version) { Joined = follow };
+        (attempt.Head, attempt.Done) = (rows.Head, result);
+        await session.CommitAsync(rows.Calls);
+        return result;
+    }
+
+    private async Task<StepRows> RowsAsync(CaseState? before, Accepted accepted, Command command, Definition definition, ReferenceData current, FactLoader loader, Instant now,
+        string unitPath, byte[] head, Idempotency? idempotency, byte[]? subjectKey = null, bool another = false, byte[]? occasionKey = null)
+    {
+        var after = accepted.State;
+        var on = accepted.Events.Only<WorkItemCompleted>().LastOrDefault()?.On ?? now.Day;
+        var entry = new CaseEntry(after.Version, now, command.By.Person, command.By.Name, command.By.Role, command.By.Organisation, on, accepted.Events);
+        var moved = before is null || before.Organisation != after.Organisation;
+        var path = moved ? PathOf(current.Directory, after.Organisation, now.Day) : unitPath;
+        var rows = new StepRows();
+        rows.AddEntry(after.Id, entry, head);
+        rows.AddCase(before, after, path, moved);
+        rows.AddProjected(after, entry, Projection.Of(before, after, entry, definition, path, moved), clock.Real);
+        rows.AddSubject(before, after, before?.IsClosed == true && !after.IsClosed && definition.Start.Single && after.Occasion is null ? StepRows.SubjectKey(after.Subject, settings.SubjectKey) : subjectKey, another);
+        if (occasionKey is not null) rows.Add(StepStatements.InsertOpening.With(after.Procedure, occasionKey, after.Id, after.Occasion?.Period?.Id));
+        if (entry.Events.Any(@event => @event is RegisterChanged)) await EffectRows.AddAsync(rows, after, entry, current.Directory, loader, now);
+        foreach (var call in SubCaseCalls.OfSubCase(before, after, path, moved, current.Directory, now.Day).Concat(SubCaseCalls.OfCampaigns(before, after, entry, definition, current, now.Day))) rows.Add(call);
+        foreach (var file in loader.Files)
+            rows.Add(StepStatements.LinkFile.With(file, after.Id, StepOf(command, before), Projection.ClassOf(StepOf(command, before) ?? "", after.Class, definition)));
+        if (idempotency is not null)
+            rows.Add(StepStatements.InsertIdempotency.With(
+                idempotency.Request, idempotency.Body, after.Id, after.Version, JsonSerializer.Serialize(accepted.Answer, CaseJson.Options), clock.Real));
+        return rows;
+    }
+
+    private static string PathOf(OrganisationDirectory directory, OrganisationId organisation, DateOnly today) =>
+        directory.Find(organisation) is null ? "/" : directory.PathAt(organisation, today);
+
+    private static string? StepOf(Command command, CaseState? before) => command switch
+    {
+        CompleteWorkItem done => before?.WorkItems.GetValueOrDefault(done.WorkItem)?.Step,
+        AddScans scans => scans.Line.Step,
+        _ => null,
+    };
+
+    private static async Task<CaseState?> StateAsync(Func<Query[], Task> read, CaseId id) => (await StoredCases.ReadAsync(read, [id])).GetValueOrDefault(id);
+
+    /// <summary>
+    /// The case and the facts are read one after the other: whoever wrote between them made them two moments, which may not fit together (the number of
+    /// this very paper is taken, by the twin of this very request). What came of them is no answer; it is decided again.
+    /// </summary>
+    private static async Task<bool> HasMovedAsync(ITransaction session, CaseState before)
+    {
+        var moved = false;
+        await session.ReadAsync(new Query(StepStatements.ReadHash.With(before.Id, before.Version + 1), _ => moved = true));
+        return moved;
+    }
+
+    private static async Task<bool> WasWrittenAsync(ITransaction session, CaseId id, int number, byte[] head)
+    {
+        var written = false;
+        await session.ReadAsync(new Query(StepStatements.ReadHash.With(id, number), row => written = row.Bytes(0).AsSpan().SequenceEqual(head)));
+        return written;
+    }
+
+    /// <param name="lost">told of a lost race: then another's entry stands there, even one that looks the same (two clicks within a millisecond)</param>
+    private async Task<T> PersistAsync<T>(Func<Task<T>> step, CancellationToken cancel, Action? lost = null)
+    {
+        var started = Stopwatch.GetTimestamp();
+        for (var tries = 1; ; tries++)
+        {
+            try
+            {
+                var result = await step();
+                if (result is not (RunResult.Refused or RunResult.NotFound)) Measures.Step(started);
+                return result;
+            }
+            catch (LostRace) when (tries < MostTries)
+            {
+                lost?.Invoke();
+                await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);
+            }
+            catch (Exception passing) when (store.IsPassing(passing) && Stopwatch.GetElapsedTime(started) < Patience)
+            {
+                await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
+            }
+        }
+    }
+
+    /// <summary>What one command has tried so far.</summary>
+    private sealed class Attempt
+    {
+        public required Command Command { get; set; }
+        public byte[]? Head { get; set; }
+        /// <summary>What is answered once it is written.</summary>
+        public RunResult.Done? Done { get; set; }
+        /// <summary>It changes what all hosts hold in memory: the next try has the register to itself.</summary>
+        public bool Alone { get; set; }
+        /// <summary>Somebody else wrote first, or it was this very request.</summary>
+        public bool Lost { get; private set; }
+
+        /// <summary>Nothing of the last try was written.</summary>
+        public void Forget() => (Head, Lost) = (null, true);
+    }
+
+    private sealed record Answered(byte[] Body, CaseId Case, int Entry, Answer Answer)
+    {
+        public static Answered Read(Row row) => new(row.Bytes(0), row.Case(1), row.Int(2), JsonSerializer.Deserialize<Answer>(row.Text(3), CaseJson.Options)!);
+    }
+}

@@ -1,0 +1,48 @@
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>Asks the engine, and loads what it needs to know until it can answer.</summary>
+internal static class Deciding
+{
+    /// <summary>A case runs on its own version, until somebody carries it over or back.</summary>
+    public static Definition DefinitionFor(Command command, CaseState @case, DefinitionBook definitions)
+    {
+        var version = command switch
+        {
+            MigrateCase migrate => migrate.Version,
+            UndoMigration when @case.Migration is { } migration => migration.From,
+            _ => @case.DefinitionVersion,
+        };
+        return definitions.Find(version) ?? throw new KeyNotFoundException($"There is no version {version} of {@case.Procedure}.");
+    }
+
+    /// <summary>
+    /// The only way of a command to a case. What somebody names and may not know of is not there for him: page, API and bulk acts get the engine's own answer for
+    /// what does not exist.
+    /// </summary>
+    public static async Task<Decision> DecideAsync(CaseState @case, Definition definition, Facts facts, Command command, Instant now, ReferenceData current, FactLoader loader, Func<Query[], Task> read)
+    {
+        var seen = await CaseStore.WithoutAsync(@case, command, current, now, read);
+        var state = seen ?? @case;
+        // every paper that a case knows stands in its dossier: others are drawn for nobody who asks
+        if (!command.FitsIn(state)) definition = definition with { Dossier = [.. definition.Dossier.Where(line => state.Dossier.ContainsKey(line.Code))] };
+        var decision = await DecideAsync(() => Engine.Decide(state, definition, facts, command, now), facts, loader);
+        return seen is not null && decision is Accepted ? Decision.Refuse(Problems.NotFound) : decision;
+    }
+
+    public static async Task<Decision> DecideAsync(Func<Decision> decide, Facts facts, FactLoader loader)
+    {
+        while (true)
+        {
+            var decision = decide();
+            if (decision is not Needs needs) return decision;
+            await loader.AddAsync(facts, needs.Keys);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Definitions;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Schema;
+
+/// <summary>
+/// The one model of both databases. EF Core owns the schema and the queries, and writes the <see cref="SqlMigrations"/>.
+/// Steps are written by <see cref="IStore"/>.
+/// </summary>
+internal abstract class ProceduresDb(DbContextOptions options) : DbContext(options)
+{
+    public DbSet<CaseRow> Cases => Set<CaseRow>();
+    public DbSet<CaseEventRow> CaseEvents => Set<CaseEventRow>();
+    public DbSet<WorkItemRow> WorkItems => Set<WorkItemRow>();
+    public DbSet<WorkItemAssigneeRow> WorkItemAssignees => Set<WorkItemAssigneeRow>();
+    public DbSet<KnowerRow> Circle => Set<KnowerRow>();
+    public DbSet<AccessLogRow> Looks => Set<AccessLogRow>();
+    public DbSet<DeadlineRow> Deadlines => Set<DeadlineRow>();
+    public DbSet<OutboxRow> Outbox => Set<OutboxRow>();
+    public DbSet<PaperRow> Papers => Set<PaperRow>();
+    public DbSet<PaperBookRow> PaperBooks => Set<PaperBookRow>();
+    public DbSet<FigureLockRow> FigureLocks => Set<FigureLockRow>();
+    public DbSet<FigureEntryRow> FigureEntries => Set<FigureEntryRow>();
+    public DbSet<MeetingRow> Meetings => Set<MeetingRow>();
+    public DbSet<DigestLineRow> DigestLines => Set<DigestLineRow>();
+    public DbSet<DigestOffRow> DigestsOff => Set<DigestOffRow>();
+    public DbSet<NotifiedWorkRow> ToldWork => Set<NotifiedWorkRow>();
+    public DbSet<OpenSubjectRow> OpenSubjects => Set<OpenSubjectRow>();
+    public DbSet<OpeningRow> Openings => Set<OpeningRow>();
+    public DbSet<SuggestionRow> Suggestions => Set<SuggestionRow>();
+    public DbSet<CampaignRow> Campaigns => Set<CampaignRow>();
+    public DbSet<SubCaseRow> SubCases => Set<SubCaseRow>();
+    public DbSet<SubCaseCountRow> SubCaseCounts => Set<SubCaseCountRow>();
+    public DbSet<DraftRow> Drafts => Set<DraftRow>();
+    public DbSet<SheetDraftRow> SheetDrafts => Set<SheetDraftRow>();
+    public DbSet<FileRow> Files => Set<FileRow>();
+    public DbSet<FilePartRow> FileParts => Set<FilePartRow>();
+    public DbSet<OrganisationRow> Organisations => Set<OrganisationRow>();
+    public DbSet<OrganisationNameRow> OrganisationNames => Set<OrganisationNameRow>();
+    public DbSet<OrganisationParentRow> OrganisationParents => Set<OrganisationParentRow>();
+    public DbSet<OrganisationTypeRow> OrganisationTypes => Set<OrganisationTypeRow>();
+    public DbSet<OrganisationFlagRow> OrganisationFlags => Set<OrganisationFlagRow>();
+    public DbSet<PositionRow> Positions => Set<PositionRow>();
+    public DbSet<AbsenceRow> Absences => Set<AbsenceRow>();
+    public DbSet<BodyMemberRow> BodyMembers => Set<BodyMemberRow>();
+    public DbSet<PersonRow> Persons => Set<PersonRow>();
+    public DbSet<MemberHistoryRow> MemberRows => Set<MemberHistoryRow>();
+    public DbSet<ProposalRow> Proposals => Set<ProposalRow>();
+    public DbSet<RecordRow> Records => Set<RecordRow>();
+    public DbSet<ImportRow> Imports => Set<ImportRow>();
+    public DbSet<ImportLineRow> ImportLines => Set<ImportLineRow>();
+    public DbSet<CalendarDayRow> CalendarDays => Set<CalendarDayRow>();
+    public DbSet<CalendarChangeRow> CalendarChanges => Set<CalendarChangeRow>();
+    public DbSet<AccountRow> Accounts => Set<AccountRow>();
+    public DbSet<AdministrationActRow> AdministrationActs => Set<AdministrationActRow>();
+    public DbSet<AnchorRow> Anchors => Set<AnchorRow>();
+    public DbSet<ReroutingRow> Reroutings => Set<ReroutingRow>();
+    public DbSet<DefinitionRow> Definitions => Set<DefinitionRow>();
+    public DbSet<ScenarioRow> Scenarios => Set<ScenarioRow>();
+    public DbSet<DefinitionLockRow> DefinitionLocks => Set<DefinitionLockRow>();
+    public DbSet<PublicationRow> Publications => Set<PublicationRow>();
+    public DbSet<FirstDayRow> FirstDays => Set<FirstDayRow>();
+    public DbSet<OverrideRow> OwnEntries => Set<OverrideRow>();
+    public DbSet<SettingRow> Settings => Set<SettingRow>();
+    public DbSet<ScheduleRow> Schedules => Set<ScheduleRow>();
+    public DbSet<DataProtectionKeyRow> DataProtectionKeys => Set<DataProtectionKeyRow>();
+
+    protected override void OnModelCreating(ModelBuilder modelBuilder)
+    {
+        modelBuilder.ApplyConfigurationsFromAssembly(typeof(ProceduresDb).Assembly);
+        SnakeCase.Apply(modelBuilder);
+        RecordRow.Compute(modelBuilder.Entity<RecordRow>(), this is PostgresDb);
+        if (this is not PostgresDb) return;
+        // Prefixes of paths and folded words are compared byte by byte, as SQLite does; then the indexes serve them.
+        foreach (var text in modelBuilder.Model.GetEntityTypes().SelectMany(table => table.GetProperties()).Where(column => column.ClrType == typeof(string)))
+            text.SetCollation("C");
+        // Room on the page, so that the row of a case is rewritten in place.
+        modelBuilder.Entity<CaseRow>().HasStorageParameter("fillfactor", 80);
+    }
+
+    protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder)
+    {
+        if (this is SqliteDb) configurationBuilder.Properties<CaseId>().HaveConversion<CaseIdAsBytes>();
+        else configurationBuilder.Properties<CaseId>().HaveConversion<CaseIdAsUuid>();
+        configurationBuilder.Properties<PersonId>().HaveConversion<PersonIdAsNumber>();
+        configurationBuilder.Properties<OrganisationId>().HaveConversion<OrganisationIdAsNumber>();
+        configurationBuilder.Properties<Instant>().HaveConversion<InstantAsMilliseconds>();
+        configurationBuilder.Properties<CaseStatus>().HaveConversion<StatusAsName>();
+        configurationBuilder.Properties<Confidentiality>().HaveConversion<int>();
+    }
+}
+
+// One context for each database, so that each has its own model snapshot.
+internal sealed class SqliteDb(DbContextOptions<SqliteDb> options) : ProceduresDb(options);
+
+internal sealed class PostgresDb(DbContextOptions<PostgresDb> options) : ProceduresDb(options);

@@ -1,0 +1,38 @@
+using System.Data.Common;
+using Microsoft.Data.Sqlite;
+using Npgsql;
+using Procedures.Api.Storage.Database;
+
+namespace Procedures.Api.Storage.Schema;
+
+/// <summary>Of which schema a database is. EF Core can say so too, but builds its whole model first: a third of a start.</summary>
+internal static class SchemaVersion
+{
+    private static readonly Statement Applied = new("""select max("MigrationId") from "__EFMigrationsHistory" """);
+
+    /// <exception cref="ConfigurationFaultException">The database is of a newer program, which has stored what this one does not know.</exception>
+    public static async Task<bool> IsCurrentAsync(IStore store, SqlMigrations migrations, CancellationToken cancel)
+    {
+        var (applied, latest) = (await ReadAsync(store, cancel), migrations.Ids[^1]);
+        if (string.CompareOrdinal(applied, latest) > 0)
+            throw new ConfigurationFaultException(
+                $"Cơ sở dữ liệu này của một phiên bản mới hơn ({applied}); chương trình này chỉ biết đến {latest}. Đề nghị cài phiên bản mới hơn, hoặc khôi phục bản sao lưu trước khi nâng cấp.",
+                $"This database is of a newer version ({applied}); this program knows up to {latest}. Install the newer version, or restore a backup from before the upgrade.");
+        return applied == latest;
+    }
+
+    /// <summary>The latest migration; null where nothing of ours is.</summary>
+    public static async Task<string?> ReadAsync(IStore store, CancellationToken cancel)
+    {
+        string? applied = null;
+        try
+        {
+            await store.ReadAsync(cancel, new Query(Applied.With(), row => applied = row.TextOrNull(0)));
+        }
+        catch (DbException absent) when (absent is SqliteException { SqliteErrorCode: 1 } or PostgresException { SqlState: PostgresErrorCodes.UndefinedTable or PostgresErrorCodes.InvalidCatalogName })
+        {
+            // no such table, or no such database
+        }
+        return applied;
+    }
+}

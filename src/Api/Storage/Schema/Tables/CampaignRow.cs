@@ -1,0 +1,40 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+using Procedures.Definitions;
+
+namespace Procedures.Api.Storage.Schema.Tables;
+
+/// <summary>A step that opens cases for others, from its launch on: how far that is, and what it was launched with.</summary>
+internal sealed class CampaignRow
+{
+    /// <summary>Its scope is being laid down; its cases are being opened; somebody has stopped that; all are open; the step is over.</summary>
+    public const string Preparing = "preparing", Opening = "opening", Stopped = "stopped", Running = "running", Ended = "ended";
+    /// <summary>It is over and its cases are about to end: what they were asked for was worked on, or nobody needs it any more.</summary>
+    public const string Answered = "answered", Withdrawn = "withdrawn";
+
+    /// <summary>The launching case.</summary>
+    public CaseId CaseId { get; init; }
+    public required string Step { get; init; }
+    public required string Name { get; init; }
+    public required string DefinitionVersion { get; init; }
+    public OrganisationId Organisation { get; init; }
+    public Confidentiality Class { get; init; }
+    public required string State { get; init; }
+    public Instant LaunchedAt { get; init; }
+    /// <summary>How many cases there are to open.</summary>
+    public int Total { get; init; }
+    /// <summary>The event that launched it, as JSON, with the days that were moved since.</summary>
+    public required string Launch { get; init; }
+    /// <summary>How often a milestone was moved, and how many of these moves its cases have been told.</summary>
+    public int Moves { get; init; }
+    public int Told { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<CampaignRow>
+    {
+        public void Configure(EntityTypeBuilder<CampaignRow> builder)
+        {
+            builder.ToTable("campaigns").HasKey(row => new { row.CaseId, row.Step });
+            builder.HasIndex(row => new { row.LaunchedAt, row.CaseId });
+        }
+    }
+}

@@ -1,0 +1,16 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+
+namespace Procedures.Api.Storage.Schema.Tables;
+
+/// <summary>From which day on a procedure opens cases by itself. Without a row it opens none.</summary>
+internal sealed class FirstDayRow
+{
+    public required string Procedure { get; init; }
+    public DateOnly FirstDay { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<FirstDayRow>
+    {
+        public void Configure(EntityTypeBuilder<FirstDayRow> builder) => builder.ToTable("first_days").HasKey(row => row.Procedure);
+    }
+}

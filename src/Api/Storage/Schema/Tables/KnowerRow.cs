@@ -1,0 +1,58 @@
+using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Metadata.Builders;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Schema.Tables;
+
+/// <summary>Somebody who may know a need-to-know case, who did or who will: a <see cref="Knower"/> with the moment at which he was out.</summary>
+internal sealed record KnowerRow
+{
+    public CaseId CaseId { get; init; }
+    public int Number { get; init; }
+    /// <summary>Null: whoever holds an inspection post of the organisation.</summary>
+    public PersonId? Person { get; init; }
+    public required string Name { get; init; }
+    public required string Role { get; init; }
+    public OrganisationId Organisation { get; init; }
+    public required string Part { get; init; }
+    public string? Step { get; init; }
+    public Instant Since { get; init; }
+    public Instant? Until { get; init; }
+    public string? Why { get; init; }
+    public required string By { get; init; }
+
+    public static KnowerRow Of(CaseId @case, Knower knower, Instant? until) => new()
+    {
+        CaseId = @case, Number = knower.Id, Person = knower.Person, Name = knower.Name, Role = knower.Role, Organisation = knower.Organisation, Part = knower.As, Step = knower.Step,
+        Since = knower.Since, Until = until, Why = knower.Why, By = knower.By,
+    };
+
+    internal sealed class Table : IEntityTypeConfiguration<KnowerRow>
+    {
+        public void Configure(EntityTypeBuilder<KnowerRow> builder)
+        {
+            builder.ToTable("circle").HasKey(row => new { row.CaseId, row.Number });
+            // the question of every list: which cases does he know
+            builder.HasIndex(row => new { row.Person, row.Until });
+            builder.HasIndex(row => row.Organisation).HasFilter("person is null");
+        }
+    }
+}
+
+/// <summary>Somebody looked at a need-to-know case: once or more in an hour.</summary>
+internal sealed record AccessLogRow
+{
+    public CaseId CaseId { get; init; }
+    /// <summary>When the hour began.</summary>
+    public Instant Hour { get; init; }
+    public PersonId Person { get; init; }
+    public Instant FirstAt { get; init; }
+    public Instant LastAt { get; init; }
+    public int Times { get; init; }
+
+    internal sealed class Table : IEntityTypeConfiguration<AccessLogRow>
+    {
+        // read newest first by this key
+        public void Configure(EntityTypeBuilder<AccessLogRow> builder) => builder.ToTable("looks").HasKey(row => new { row.CaseId, row.Hour, row.Person });
+    }
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Secrecy;
+
+/// <summary>
+/// Follows the tokens of a case through its history and leaves out where they were hidden: from the line that led to a secret step to the next place at
+/// which somebody may see them. There they come from where they were seen last. Where a case went two ways and one of them is secret, it went one.
+/// </summary>
+/// <param name="before">the open step from which a case came</param>
+internal sealed class TokenTrail(Secrets secrets, Func<string?, string?> before)
+{
+    /// <summary>Tokens in hiding, each with the node at which it was seen last.</summary>
+    private readonly Dictionary<int, string?> away = [];
+    /// <summary>Tokens and scopes that would not be there without a secret branch, each with the one that would have gone on.</summary>
+    private readonly Dictionary<int, int> tokens = [], scopes = [];
+
+    public IEnumerable<CaseEvent> Follow(ImmutableArray<CaseEvent> events)
+    {
+        var (passed, needless) = (new HashSet<string>(), Needless(events));
+        for (var at = 0; at < events.Length; at++)
+            switch (events[at])
+            {
+                case TokenPlaced { Token: var token }:
+                    if (Hides(token, events, at))
+                    {
+                        away.TryAdd(token.Id, token.Via);
+                        passed.Add(token.Node);
+                        break;
+                    }
+                    passed.Remove(token.Node);
+                    yield return new TokenPlaced(token with
+                    {
+                        Id = Told(tokens, token.Id), Scope = Told(scopes, token.Scope), From = before(token.From), Via = away.Remove(token.Id, out var seen) ? seen : token.Via,
+                    });
+                    break;
+                case TokenConsumed { Token: var token }:
+                    if (!away.Remove(token) && !needless.Contains(at)) yield return new TokenConsumed(Told(tokens, token));
+                    break;
+                case ScopeOpened opened:
+                    if (!needless.Contains(at)) yield return opened;
+                    break;
+                case TokenFaulted { Token: var token } faulted:
+                    yield return away.ContainsKey(token) ? new TokenFaulted(token, Secrets.InTrouble) : faulted with { Token = Told(tokens, token) };
+                    break;
+                case TokenRepaired { To: { } to } repaired when secrets.HasStep(to):
+                    yield return repaired with { To = null };
+                    break;
+                case RouteTaken { Node: var node }:
+                    if (!passed.Contains(node)) yield return events[at];
+                    break;
+                case WorkItemOpened { Item: var item } when tokens.ContainsKey(item.Token):
+                    yield return new WorkItemOpened(item with { Token = tokens[item.Token] });
+                    break;
+                default:
+                    yield return events[at];
+                    break;
+            }
+    }
+
+    private static int Told(Dictionary<int, int> others, int id) => others.GetValueOrDefault(id, id);
+
+    /// <summary>The places of what only a secret branch made necessary: the scope of a fork of which one way is left, and the end of the token that forked.</summary>
+    private HashSet<int> Needless(ImmutableArray<CaseEvent> events)
+    {
+        var needless = new HashSet<int>();
+        for (var at = 0; at < events.Length; at++)
+        {
+            if (events[at] is not ScopeOpened { Scope: var scope }) continue;
+            var end = at + 1;
+            var open = new List<int>();
+            for (; end < events.Length && events[end] is TokenPlaced { Token: var branch } && branch.Scope == scope.Id; end++)
+                if (!Hides(branch, events, end)) open.Add(branch.Id);
+            if (open.Count != 1 || end - at <= 2 || end == events.Length || events[end] is not TokenConsumed { Token: var forked }) continue;
+            tokens[open[0]] = Told(tokens, forked);
+            scopes[scope.Id] = Told(scopes, scope.Parent);
+            needless.UnionWith([at, end]);
+        }
+        return needless;
+    }
+
+    /// <summary>A node that only steers is as secret as the place to which it leads now; where a token rests at one, as the place from which it came.</summary>
+    private bool Hides(Token token, ImmutableArray<CaseEvent> events, int at)
+    {
+        if (secrets.HasStep(token.Node)) return true;
+        if (!secrets.Steers(token.Node)) return false;
+        var next = events.Skip(at + 1).OfType<TokenPlaced>().FirstOrDefault(placed => placed.Token.Id == token.Id && !secrets.Steers(placed.Token.Node));
+        return next is null ? away.ContainsKey(token.Id) : secrets.HasStep(next.Token.Node);
+    }
+}

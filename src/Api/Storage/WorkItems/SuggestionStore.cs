@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Api.Storage.Database;
+using Procedures.Organisations;
+using Procedures.Running;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.WorkItems;
+
+/// <summary>A suggestion as somebody who decides reads it.</summary>
+internal sealed record StoredSuggestion(long Id, string Procedure, PersonId? Person, OrganisationId Place, OrganisationId Organisation, string Role, Text Words, Occasion Occasion, JsonElement Data, DateOnly Since);
+
+/// <summary>A suggestion that the morning's job has found.</summary>
+internal sealed record FoundSuggestion(byte[] Key, PersonId? Person, OrganisationId Place, Suggestion Suggestion);
+
+/// <summary>The table of suggestions. A case that is open for the same occasion answers one, whoever opened it.</summary>
+internal sealed class SuggestionStore(IStore store)
+{
+    private const string Columns = "s.id, s.procedure, s.person, s.place, s.organisation, s.role, s.vi, s.en, s.occasion, s.data, s.since";
+    private const string Waits = "s.dismissed_at is null and not exists (select 1 from openings o where o.procedure = s.procedure and o.subject_key = s.subject_key)";
+
+    // what was dismissed is not said again
+    private static readonly Statement Put = new(
+        """
+        insert into suggestions (procedure, subject_key, person, place, organisation, role, vi, en, occasion, data, since, seen) values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)
+        on conflict (procedure, subject_key) do update set place = excluded.place, organisation = excluded.organisation, role = excluded.role, vi = excluded.vi, en = excluded.en, occasion = excluded.occasion, data = excluded.data, seen = excluded.seen
+        """, Str, Bytes, Int, Int, Int, Str, Str, Str, Str, Str, Day, Day) { PutsRow = true };
+    private static readonly Statement Keep = new("update suggestions set seen = $3 where procedure = $1 and seen = $2", Str, Day, Day);
+    private static readonly Statement Drop = new("delete from suggestions where procedure = $1 and seen < $2 and dismissed_at is null", Str, Day);
+    private static readonly Statement Read = new($"select {Columns} from suggestions s where s.organisation = $1 and s.role = $2 and s.id > $3 and {Waits} order by s.id limit $4", Int, Str, Long, Int);
+    private static readonly Statement Count = new($"select count(*) from suggestions s where s.organisation = $1 and s.role = $2 and {Waits}", Int, Str);
+    private static readonly Statement One = new($"select {Columns} from suggestions s where s.id = $1 and {Waits}", Long);
+    private static readonly Statement Dismiss = new("update suggestions set dismissed_at = $2, dismissed_by = $3, why = $4 where id = $1 and dismissed_at is null", Long, Long, Int, Str);
+
+    public Task PutAsync(string procedure, IEnumerable<FoundSuggestion> found, DateOnly today, CancellationToken cancel) => store.WriteAsync([.. found.Select(one => Put.With(
+        procedure, one.Key, one.Person, one.Place, one.Suggestion.At, one.Suggestion.Role, one.Suggestion.Words.Vi, one.Suggestion.Words.English, JsonSerializer.Serialize(one.Suggestion.Occasion, CaseJson.Options), one.Suggestion.Data.GetRawText(), today, today))], cancel);
+
+    /// <summary>What was found on a morning is so today.</summary>
+    public Task KeepAsync(string procedure, DateOnly found, DateOnly today, CancellationToken cancel) => store.WriteAsync([Keep.With(procedure, found, today)], cancel);
+
+    /// <summary>What was not found this morning is no longer so.</summary>
+    public Task DropOldAsync(string procedure, DateOnly today, CancellationToken cancel) => store.WriteAsync([Drop.With(procedure, today)], cancel);
+
+    /// <summary>What waits for the holders of these posts, the oldest first.</summary>
+    public async Task<ImmutableArray<StoredSuggestion>> OfAsync(IEnumerable<(OrganisationId Organisation, string Role)> posts, long after, int count, CancellationToken cancel)
+    {
+        var found = new List<StoredSuggestion>();
+        await store.ReadAsync(cancel, [.. posts.Distinct().Select(post => new Query(Read.With(post.Organisation, post.Role, after, count), row => found.Add(Of(row))))]);
+        return [.. found.OrderBy(one => one.Id).Take(count)];
+    }
+
+    public async Task<int> CountAsync(IEnumerable<(OrganisationId Organisation, string Role)> posts, CancellationToken cancel)
+    {
+        var count = 0;
+        await store.ReadAsync(cancel, [.. posts.Distinct().Select(post => new Query(Count.With(post.Organisation, post.Role), row => count += (int)row.Long(0)))]);
+        return count;
+    }
+
+    public async Task<StoredSuggestion?> FindAsync(long id, CancellationToken cancel)
+    {
+        StoredSuggestion? found = null;
+        await store.ReadAsync(cancel, new Query(One.With(id), row => found = Of(row)));
+        return found;
+    }
+
+    /// <returns>false when somebody else has answered it meanwhile</returns>
+    public async Task<bool> DismissAsync(long id, Instant now, PersonId by, string why, CancellationToken cancel) => (await store.WriteAsync([Dismiss.With(id, now, by, why)], cancel))[0] == 1;
+
+    private static StoredSuggestion Of(Row row) => new(row.Long(0), row.Text(1), row.PersonOrNull(2), row.Organisation(3), row.Organisation(4), row.Text(5), new(row.Text(6), row.TextOrNull(7)),
+        JsonSerializer.Deserialize<Occasion>(row.Text(8), CaseJson.Options)!, JsonElement.Parse(row.Text(9)), row.Day(10));
+}
