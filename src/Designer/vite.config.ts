@@ -9,7 +9,7 @@ export default defineConfig({
   plugins: [react()],
   base: '/designer-app/',
   build: {
-    outDir: '../Api/wwwroot/designer-app', emptyOutDir: true, cssCodeSplit: false, chunkSizeWarningLimit: 1500,
+    outDir: '../Api/Host/wwwroot/designer-app', emptyOutDir: true, cssCodeSplit: false, chunkSizeWarningLimit: 1500,
     rolldownOptions: { input: 'main.tsx', output: { entryFileNames: 'designer.js', chunkFileNames: '[name].js', assetFileNames: 'designer[extname]' } },
   },
   test: {

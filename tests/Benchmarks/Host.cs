@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
@@ -8,7 +9,7 @@ using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.Portal.Access;
+using Procedures.Api.Host.Timers;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
@@ -44,7 +45,7 @@ internal sealed class Host : IAsyncDisposable
     public static async Task<Host> StartAsync(Database database, Func<IStore, IStore>? around = null, IReadOnlyDictionary<string, string?>? settings = null)
     {
         var configuration = new ConfigurationBuilder().AddInMemoryCollection([new(database.Setting, database.Connection), new("Clock:Start", Start), .. settings ?? new Dictionary<string, string?>()]).Build();
-        var collection = new ServiceCollection().AddLogging().AddSingleton(TimeProvider.System).AddStorage(configuration).AddTimers(configuration).AddCases().AddWorkItems().AddCampaigns().AddOrganisations().AddImports(configuration).AddLists();
+        var collection = new ServiceCollection().AddLogging().AddSingleton(TimeProvider.System).AddStorage(configuration).AddTimers(configuration).AddJobs(configuration).AddCases().AddWorkItems().AddCampaigns().AddOrganisations().AddImports(configuration).AddLists();
         if (around is not null)
         {
             var real = collection.Last(service => service.ServiceType == typeof(IStore));
@@ -61,7 +62,7 @@ internal sealed class Host : IAsyncDisposable
     {
         var province = Province;
         var holders = province.Positions.Select(position => position.Person).ToHashSet();
-        var password = SignIns.Hash(DemoAccount.Password);
+        var password = PasswordHashes.Hash(DemoAccount.Password);
         await Get<BulkRegister>().WriteAsync(new RegisterSeed(
             province.Organisations, province.Positions, province.Absences, province.BodyMembers,
             () => allMembers ? province.Members() : province.Members().Where(member => holders.Contains(member.Person)).Concat(beside ?? []),

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Procedures.Api.OfficeFiles.Imports;
 
 namespace Procedures.Benchmarks;
 

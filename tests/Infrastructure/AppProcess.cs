@@ -31,7 +31,7 @@ public sealed class AppProcess : IAsyncDisposable
             await PreparedDatabases.FillAsync(settings);
         }
         arguments.AddRange(settings.Select(setting => $"--{setting.Key}={setting.Value}"));
-        var app = new AppProcess(ChildProcess.StartGuarded("dotnet", arguments, Path.Combine(Repository.Root, "src", "Api"), environment), folder, url);
+        var app = new AppProcess(ChildProcess.StartGuarded("dotnet", arguments, Path.Combine(Repository.Root, "src", "Api", "Host"), environment), folder, url);
         try
         {
             await app.WaitAsync(ready);
@@ -53,7 +53,7 @@ public sealed class AppProcess : IAsyncDisposable
         _folder?.Dispose();
     }
 
-    public static string Program => Path.Combine(Repository.Root, "src", "Api", "bin", Repository.Configuration, "net10.0", "Procedures.Api.dll");
+    public static string Program => Path.Combine(Repository.Root, "src", "Api", "Host", "bin", Repository.Configuration, "net10.0", "Procedures.Api.dll");
 
     private async Task WaitAsync(string ready)
     {

@@ -5,18 +5,18 @@ using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Frame;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Shared.Lists;
 using Procedures.Api.Portal.WorkItems.Inbox;
 using Procedures.Api.Portal.WorkItems.Steps;
-using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Portal;
 
 /// <summary>The officials' pages: rendered on the server, plain forms, no script needed.</summary>
-internal static class PortalHost
+public static class PortalHost
 {
     /// <summary>Of one form: 2,000 rows with what names them and a dozen answers each.</summary>
     private const int MostValues = 32_768;
@@ -28,10 +28,8 @@ internal static class PortalHost
         services.AddSingleton(HtmlEncoder.Create(UnicodeRanges.All));
         services.AddSingleton<SealedWords>();
         services.AddScoped<FrameQueries>();
-        services.AddSingleton<DemoChoices>();
         services.AddScoped<Uploads>();
         services.AddSingleton<PostedBack>();
-        services.AddSingleton(provider => new SheetTypists(provider.GetRequiredService<SheetStore>(), provider.GetService<TimeProvider>() ?? TimeProvider.System));
         // a committee's list has thousands of rows, and each has several values
         services.Configure<FormOptions>(form => form.ValueCountLimit = MostValues);
         return services;
@@ -59,7 +57,7 @@ internal static class PortalHost
         forms.MapPost("/language", ChooseLanguage).AllowAnonymous().DisableAntiforgery();
         forms.MapTyping();
         forms.MapSheets();
-        forms.MapGet("/rules/file/export", (OverrideExchange rules) => rules.AsFile()).RequireAuthorization(Policies.Rules);
+        forms.MapGet("/rules/file/export", (OverrideExchange rules) => OverrideFiles.Download(rules)).RequireAuthorization(Policies.Rules);
         forms.MapPost("/search", Search).RequireAuthorization(Policies.SignedIn);
         forms.MapGet("/sign-in/provider", ProviderSignIn.BeginAsync).AllowAnonymous();
     }

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Shared.Forms;
+using Procedures.Api.Portal.Shared.Lists;
 
 namespace Procedures.Api.Portal;
 

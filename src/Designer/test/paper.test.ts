@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { asPaper, asText, wordsOf } from '../../Api/wwwroot/paper.js';
+import { asPaper, asText, wordsOf } from '../../Api/Host/wwwroot/paper.js';
 
 const folder = join(import.meta.dirname, '../../../workflows/templates');
 const names = new Map([['subject.name', 'Họ và tên'], ['> _head', 'Đầu văn bản']]);

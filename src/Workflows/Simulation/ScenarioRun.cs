@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Definitions;
 using Procedures.Deadlines;
+using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Running;
 using Procedures.Rules;
+using Procedures.Running;
 
 namespace Procedures.Simulation;
 

@@ -1,7 +1,7 @@
 using System.Net;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Access;

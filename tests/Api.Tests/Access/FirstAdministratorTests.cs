@@ -1,9 +1,6 @@
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Operation;
-using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
@@ -36,7 +33,7 @@ public abstract class FirstAdministratorTests
         (await host.GetRequiredService<UserStore>().ProtocolAsync()).Items.ShouldHaveSingleItem().Act.ShouldBe("administrator-created");
 
         var password = said.ToString().Split(' ')[^1].Trim();
-        SignIns.Matches(account, password).ShouldBeTrue();
+        PasswordHashes.Matches(account, password).ShouldBeTrue();
     }
 
     [Theory]

@@ -1,10 +1,9 @@
+using Procedures.Api.Host.Access;
 using System.Net;
-using System.Net.Http.Json;
 using System.Web;
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;

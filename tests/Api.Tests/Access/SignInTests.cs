@@ -1,8 +1,6 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;

@@ -1,9 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using System.Text.Json;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Access;

@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Endpoints;

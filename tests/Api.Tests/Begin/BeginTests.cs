@@ -1,6 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage.Setup;
 using Procedures.Api.Tests.Designer;

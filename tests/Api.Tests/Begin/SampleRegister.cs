@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Portal.Access;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
 using Procedures.Tests;
@@ -37,7 +37,7 @@ internal static class SampleRegister
         var administrator = new MemberRecord(AdministratorId, "Trần Thị Mẫu 1000", new(1980, 1, 1), "female", "kinh", MemberStates.Out, At("52"));
         return new RegisterSeed(organisations, [new Position(1, AdministratorId, administrator.Name, At("52"), Roles.Administrator, new(2025, 7, 1))], [], [],
             () => people.Append(administrator).Select(record => new MemberRow(record, record.JoinDate ?? new(2025, 7, 1), null, Instant.StartOf(today), "import")),
-            [new AccountSeed(Administrator, SignIns.Hash(Password), AdministratorId, null)], today);
+            [new AccountSeed(Administrator, PasswordHashes.Hash(Password), AdministratorId, null)], today);
     }
 
     private static Organisation Organisation(JsonElement one)

@@ -1,6 +1,4 @@
-using System.Net.Http.Json;
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;

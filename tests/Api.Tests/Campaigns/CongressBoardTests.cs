@@ -1,10 +1,10 @@
 using System.IO.Compression;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Portal.Campaigns;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.WorkItems.Inbox;

@@ -10,7 +10,6 @@ using Procedures.Api.Tests.Timers;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
-using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Campaigns;
 

@@ -8,7 +8,6 @@ using Procedures.Api.Storage.Ratings;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
-using Procedures.Running;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Campaigns;

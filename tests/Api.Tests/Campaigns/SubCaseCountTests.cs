@@ -4,8 +4,6 @@ using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Tests.Storage;
 using Procedures.Campaigns;
-using Procedures.Organisations;
-using Procedures.Running;
 
 namespace Procedures.Api.Tests.Campaigns;
 

@@ -1,6 +1,3 @@
-using System.Net.Http.Json;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;

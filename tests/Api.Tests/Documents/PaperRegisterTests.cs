@@ -1,9 +1,7 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using DocumentFormat.OpenXml.Packaging;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designer;

@@ -1,6 +1,4 @@
-using System.Net.Http.Json;
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Storage.Rules;

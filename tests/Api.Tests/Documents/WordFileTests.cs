@@ -3,6 +3,7 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.OfficeFiles.Word;
 
 namespace Procedures.Api.Tests.Documents;

@@ -1,8 +1,7 @@
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using System.Text.Json;
-using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Endpoints;

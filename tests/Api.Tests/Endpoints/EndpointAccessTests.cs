@@ -1,7 +1,4 @@
-using System.Net.Http.Json;
 using Microsoft.AspNetCore.Authorization;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Procedures.Api.Tests.Endpoints;
 

@@ -1,6 +1,3 @@
-using System.Net.Http.Json;
-using System.Text.Json;
-
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>The forms of the level above over HTTP: who sees which, who locks them, and what is said to who may not.</summary>

@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>Withdrawals, moves and events ask for what was drawn for them, and take it.</summary>

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Cases;

@@ -1,7 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
-using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designer;
 

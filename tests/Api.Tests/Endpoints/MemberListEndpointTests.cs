@@ -1,6 +1,3 @@
-using System.Net.Http.Json;
-using System.Text.Json;
-
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>The list of members as a workbook, over HTTP.</summary>

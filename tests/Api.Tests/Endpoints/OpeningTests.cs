@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Procedures.Api.Tests.Designer;
 
 namespace Procedures.Api.Tests.Endpoints;

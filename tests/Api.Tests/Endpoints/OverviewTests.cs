@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Tests.Endpoints;

@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-
 namespace Procedures.Api.Tests.Endpoints;
 
 /// <summary>A case that rests: what was late is told so, and is as late when it goes on.</summary>

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Tests.Designer;
 

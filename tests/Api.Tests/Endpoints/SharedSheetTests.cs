@@ -1,8 +1,7 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.DependencyInjection;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designer;
 

@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 

@@ -1,14 +1,10 @@
-using System.Text.Json;
-using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Infrastructure;
-using Procedures.Running;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Faults;

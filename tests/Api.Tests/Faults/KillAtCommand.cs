@@ -1,10 +1,6 @@
 using System.Diagnostics;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Procedures.Api.Application.Campaigns;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Faults;
 

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;

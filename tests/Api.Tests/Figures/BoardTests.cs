@@ -1,10 +1,10 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Register;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Figures;
 

@@ -3,12 +3,12 @@ using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Application.Register;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Figures.Forms;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Tests.Figures;
 

@@ -1,6 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;

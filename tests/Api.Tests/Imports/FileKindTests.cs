@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Organisations.Matching;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;

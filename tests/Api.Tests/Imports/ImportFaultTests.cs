@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Imports;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
+using Procedures.Organisations.Matching;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;

@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Net;
 using System.Text;
 using Procedures.Api.Application.Imports;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations.Matching;

@@ -1,6 +1,4 @@
-using System.Text.Json;
 using Procedures.Api.Application.Imports;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;

@@ -6,12 +6,14 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Endpoints.Figures;
 using Procedures.Api.Host.Endpoints.Ratings;
 using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
@@ -43,7 +45,7 @@ public sealed class Installation : IAsyncDisposable
         await PreparedDatabases.FillAsync(database);
         var configuration = new ConfigurationBuilder().AddInMemoryCollection(database)
             .AddInMemoryCollection(new Dictionary<string, string?> { ["Workflows"] = Path.Combine(Repository.Root, "workflows"), ["Clock:Start"] = $"{today}T08:00" }).Build();
-        var services = new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(configuration).AddStorage(configuration).AddTimers(configuration).AddUsers(configuration).AddCases().AddWorkItems().AddOrganisations().AddImports(configuration).AddLists().AddRatings().AddFigures().AddForms();
+        var services = new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(configuration).AddStorage(configuration).AddTimers(configuration).AddUsers(configuration).AddCases().AddWorkItems().AddOrganisations().AddImports(configuration).AddLists().AddRatings().AddFigures();
         if (watch is not null) services.AddSingleton(watch);
         var provider = services.BuildServiceProvider();
         await provider.PrepareStorageAsync();

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Imports;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Exports;
 using Procedures.Api.OfficeFiles.Excel;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;
 

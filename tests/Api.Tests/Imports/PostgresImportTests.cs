@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Imports;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations.Matching;
 using Procedures.Tests;

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;

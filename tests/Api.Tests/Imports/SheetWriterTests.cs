@@ -6,6 +6,7 @@ using Microsoft.FSharp.Core;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Imports;

@@ -1,5 +1,5 @@
-using System.Net.Http.Json;
 using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Lists;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Procedures.Api.Application.Mail;
 
 namespace Procedures.Api.Tests.Mail;

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;

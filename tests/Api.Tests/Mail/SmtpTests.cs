@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Mail;
 using Procedures.Tests;
 

@@ -1,4 +1,3 @@
-using Ical.Net;
 using Ical.Net.CalendarComponents;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Meetings;

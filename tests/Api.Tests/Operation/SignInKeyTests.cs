@@ -1,8 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using System.Text;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Operation;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;

@@ -123,8 +123,8 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
     public async Task A_merged_cell_hands_its_members_and_open_cases_to_the_other()
     {
         using var rerouting = new Rerouting(store.Runner, store.Get<ReferenceDataCache>(), store.Get<ReroutingStore>(), store.Get<ScheduleStore>(), store.Get<UnitPathStore>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<Rerouting>.Instance);
-        var acts = new RegisterCommands(store.Store, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), store.Looks, rerouting,
-            new CampaignFollowing(store.Store, store.Runner, store.Looks, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance));
+        var acts = new RegisterCommands(store.Get<RegisterEditStore>(), store.Get<OpenCaseStore>(), store.Store, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), store.Looks, rerouting,
+            new CampaignFollowing(store.Get<OpenCaseStore>(), store.Runner, store.Looks, store.Get<ReferenceDataCache>(), store.Get<CaseClock>(), Microsoft.Extensions.Logging.Abstractions.NullLogger<CampaignFollowing>.Instance), store.Runner);
         var holder = StoreUnderTest.Holder(Roles.ProvincialOrganisationOfficer, store.Directory.Root);
         var officer = Viewer.Of("", holder.Person, "", holder.Name, store.Directory, DemoProvince.Start);
         var @case = await store.OpenAsync();

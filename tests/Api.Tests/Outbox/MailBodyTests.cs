@@ -3,7 +3,6 @@ using Procedures.Api.Application.Mail;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Tests.Timers;
-using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;
 

@@ -1,9 +1,7 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
-using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Mail;
 

@@ -1,6 +1,4 @@
-using System.Net.Http.Json;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 

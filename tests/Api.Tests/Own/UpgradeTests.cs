@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;

@@ -1,5 +1,5 @@
 using System.Net;
-using System.Net.Http.Json;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 

@@ -1,7 +1,6 @@
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Tests.Campaigns;
 using Procedures.Organisations;
 using Procedures.Tests;
 

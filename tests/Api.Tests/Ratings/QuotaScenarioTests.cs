@@ -1,5 +1,4 @@
 using Procedures.Api.Host.Demo;
-using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Ratings;

@@ -5,7 +5,6 @@ using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Campaigns;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;
-using Procedures.Running;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Ratings;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Tests.Secrecy;

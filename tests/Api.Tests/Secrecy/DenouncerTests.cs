@@ -9,7 +9,6 @@ using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
-using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 

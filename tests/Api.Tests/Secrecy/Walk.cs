@@ -4,10 +4,10 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Endpoints;
-using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;

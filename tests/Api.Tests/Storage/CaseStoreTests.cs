@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Access;

@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;

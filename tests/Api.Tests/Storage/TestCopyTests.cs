@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using System.Text;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;

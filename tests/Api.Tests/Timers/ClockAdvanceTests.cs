@@ -4,7 +4,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Organisations;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Timers;

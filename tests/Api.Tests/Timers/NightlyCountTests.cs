@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Timers;

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
@@ -13,6 +10,7 @@ using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
+using Procedures.Api.Host.Timers;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -71,7 +69,7 @@ internal sealed class TimersHost : IAsyncDisposable
         if (clock is not null) builder.Services.AddSingleton<TimeProvider>(time);
         if (watch is not null) builder.Services.AddSingleton(watch);
         builder.Services.AddSingleton(new DemoMode(On: false));
-        builder.Services.AddStorage(builder.Configuration).AddTimers(builder.Configuration).AddCases().AddWorkItems().AddCampaigns().AddOrganisations().AddOwn().AddLists();
+        builder.Services.AddStorage(builder.Configuration).AddTimers(builder.Configuration).AddJobs(builder.Configuration).AddCases().AddWorkItems().AddCampaigns().AddOrganisations().AddOverrides().AddLists();
         var host = builder.Build();
         await host.Services.PrepareStorageAsync();
         var made = new TimersHost(host, folder, time);

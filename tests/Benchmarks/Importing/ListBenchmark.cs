@@ -4,6 +4,7 @@ using System.Globalization;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Benchmarks.Importing;
 

@@ -1,9 +1,11 @@
 using System.Diagnostics;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Benchmarks.Running;
 

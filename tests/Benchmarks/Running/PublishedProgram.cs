@@ -75,7 +75,7 @@ internal sealed partial class PublishedProgram : IAsyncDisposable
     {
         var folder = new TemporaryFolder();
         AppDomain.CurrentDomain.ProcessExit += (_, _) => folder.Dispose();
-        using var publish = Process.Start(new ProcessStartInfo("dotnet", ["publish", "src/Api/Api.csproj", "-c", "Release", "-o", folder.Path, "-v", "q", "-nologo"])
+        using var publish = Process.Start(new ProcessStartInfo("dotnet", ["publish", "src/Api/Host/Host.csproj", "-c", "Release", "-o", folder.Path, "-v", "q", "-nologo"])
         {
             WorkingDirectory = Repository.Root, RedirectStandardOutput = true,
         })!;

@@ -3,7 +3,6 @@ using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Benchmarks.Steps;
 using Procedures.Organisations;
 
 namespace Procedures.Benchmarks.Running;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Microsoft.Playwright;
+using Procedures.Api.Application.Shared;
 using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.Playwright;
-using Procedures.Journeys.Portal;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Journeys.Designer;
 

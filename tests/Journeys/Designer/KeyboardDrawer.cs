@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Procedures.Api.Application.Designing;
 using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Journeys.Designer;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using Microsoft.Playwright;
-using Procedures.Tests;
 using Xunit.v3;
 
 [assembly: AssemblyFixture(typeof(Procedures.Journeys.Browser))]

@@ -1,4 +1,5 @@
 using Microsoft.Playwright;
+using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Journeys.Designer;
 using Procedures.Tests;
 

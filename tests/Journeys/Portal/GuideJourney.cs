@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Demo;
 using Procedures.Tests;
 
@@ -8,7 +9,7 @@ namespace Procedures.Journeys.Portal;
 
 /// <summary>
 /// Does what each guide tells its reader, in a demo that is lived in, and takes the guides' pictures on the way (with SCREENSHOTS=1, into
-/// src/Api/wwwroot/guide; README's of the same demo into docs/screenshots). Whatever a guide prints in bold must have stood on one of these pages.
+/// src/Api/Host/wwwroot/guide; README's of the same demo into docs/screenshots). Whatever a guide prints in bold must have stood on one of these pages.
 /// </summary>
 [Trait("needs", "browser")]
 public sealed partial class GuideJourney(Browser browser)
@@ -121,7 +122,7 @@ public sealed partial class GuideJourney(Browser browser)
         const int Over = 4, Under = 12;
         await page.ScreenshotAsync(new()
         {
-            Path = Path.Combine(Repository.Root, "src", "Api", "wwwroot", "guide", name + ".jpg"), Type = ScreenshotType.Jpeg, Quality = 60, FullPage = true, Animations = ScreenshotAnimations.Disabled,
+            Path = Path.Combine(Repository.Root, "src", "Api", "Host", "wwwroot", "guide", name + ".jpg"), Type = ScreenshotType.Jpeg, Quality = 60, FullPage = true, Animations = ScreenshotAnimations.Disabled,
             Clip = new() { X = main.X, Y = first.Y + scrolled - Over, Width = main.Width, Height = last.Y + last.Height - first.Y + Over + Under },
         });
     }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Journeys.Portal;
 

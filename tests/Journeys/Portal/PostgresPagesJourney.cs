@@ -1,4 +1,3 @@
-using Microsoft.Playwright;
 using Procedures.Tests;
 
 namespace Procedures.Journeys.Portal;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Microsoft.Playwright;
-using Procedures.Tests;
+using Procedures.Api.Application.Shared;
+using Procedures.Api.OfficeFiles.Imports;
 
 namespace Procedures.Journeys.Portal;
 

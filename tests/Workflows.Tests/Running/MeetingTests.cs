@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
-using static Procedures.Workflows.Tests.Running.ACase;
 using static Procedures.Workflows.Tests.Rules.Shelf;
+using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Running;
-using Delegate = Procedures.Running.Delegate;
 using Procedures.Workflows.Tests.Organisations;
+using Delegate = Procedures.Running.Delegate;
 using static Procedures.Workflows.Tests.Running.ACase;
 
 namespace Procedures.Workflows.Tests.Running;

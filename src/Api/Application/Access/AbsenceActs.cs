@@ -1,4 +1,4 @@
-using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -49,7 +49,7 @@ public sealed record EndAbsence(PersonId Person, DateOnly From, DateOnly To) : U
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Directory.AbsencesOf(Person).FirstOrDefault(one => one.From == From) is not { } absence) return new(Problems.NotFound);
+        if (desk.Directory.AbsencesOf(Person).FirstOrDefault(one => one.From == From) is not { } absence) return new(Refusals.NotFound);
         if (absence.To < desk.Today) return new(new Refusal("already-ended", "Lần vắng mặt này đã qua.", "This absence is over."));
         if (To == default) return new(At("to", "Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026."));
         if (To > absence.To) return new(At("to", $"Lần vắng mặt này đến {Written(absence.To)}; muốn dài hơn, đề nghị ghi thêm một lần.", $"This absence lasts until {Written(absence.To)}; note another to make it longer."));

@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Access;
 /// Mails that must not lie in the outbox: a one-time password is in the hands of the mail server or nowhere. They go out while whoever asked for them
 /// waits, and he is told for whom it did not work.
 /// </summary>
-internal sealed class AccessMails(IMailTransport transport, MailAddresses addresses, IOptions<SmtpOptions> smtp, TimeProvider time, IServiceProvider services, ILoggerFactory loggers)
+public sealed class AccessMails(IMailTransport transport, MailAddresses addresses, IOptions<SmtpOptions> smtp, TimeProvider time, IServiceProvider services, ILoggerFactory loggers)
 {
     private const string Footer = "Thư tự động của hệ thống Quy trình công tác Đảng.";
 

@@ -1,4 +1,3 @@
-using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -41,7 +40,7 @@ public sealed record DisableAccount(PersonId Person, string Reason) : UserAct(Pe
             desk.Warn("Các chức danh vẫn giữ, việc vẫn đến đồng chí này. Nếu thôi giữ chức danh, đề nghị kết thúc chức danh; nếu chỉ vắng, ghi vắng mặt.", "The posts remain and work still goes to this person. End the posts, or note an absence, if that is meant.");
         desk.Follow($"Tài khoản của đồng chí {desk.Name} đã khóa.", $"The account of {desk.Name} was disabled.");
         desk.Entry = new(Reason: Reason.Trim());
-        return desk.Put(account with { Enabled = false, Stamp = Passwords.Stamp() });
+        return desk.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
     }
 }
 
@@ -74,7 +73,7 @@ public record LinkSubject(PersonId Person, string? Issuer, string? Sub) : UserAc
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
         if (desk.Account is not { } account) return NoAccount;
-        if (Sub is null && Issuer is null) return desk.Put(account with { Issuer = null, Sub = null, Stamp = Passwords.Stamp() });
+        if (Sub is null && Issuer is null) return desk.Put(account with { Issuer = null, Sub = null, Stamp = Credentials.NewStamp() });
         if (!Uri.TryCreate(Issuer, UriKind.Absolute, out var issuer) || issuer.Scheme is not ("https" or "http"))
             return At("issuer", "Đề nghị nhập địa chỉ của hệ thống đăng nhập, ví dụ https://dangnhap.example.", "Give the address of the identity provider, e.g. https://sign-in.example.");
         if (string.IsNullOrWhiteSpace(Sub) || Sub.Length > 255) return At("sub", "Đề nghị nhập mã định danh (sub) của người dùng ở hệ thống đăng nhập.", "Give the provider's own name of the person (sub).");
@@ -95,15 +94,15 @@ public sealed record ChangePassword(PersonId Person, string Old, string New) : U
 {
     public override string Name => "password-changed";
     public override bool IsOwn => true;
-    internal override NewPassword MakePassword() => new(SignIns.Hash(New), null);
+    internal override NewPassword MakePassword() => new(PasswordHashes.Hash(New), null);
 
     internal override ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
         if (desk.Account is not { PasswordHash: not null } account) return new(NoAccount);
-        if (!SignIns.Matches(account, Old)) return new(At("old", "Mật khẩu hiện tại không đúng.", "The present password is wrong."));
+        if (!PasswordHashes.Matches(account, Old)) return new(At("old", "Mật khẩu hiện tại không đúng.", "The present password is wrong."));
         if (Passwords.FaultOf(New, account.UserName, desk.Name) is { } fault) return new(Refusal.At("new", "weak-password", fault));
-        if (Passwords.Written(New) == Passwords.Written(Old)) return new(At("new", "Mật khẩu mới phải khác mật khẩu hiện tại.", "The new password must differ from the present one."));
-        return new(desk.Put(account with { PasswordHash = desk.Hash, OneTime = false, Stamp = Passwords.Stamp() }));
+        if (Credentials.Normalized(New) == Credentials.Normalized(Old)) return new(At("new", "Mật khẩu mới phải khác mật khẩu hiện tại.", "The new password must differ from the present one."));
+        return new(desk.Put(account with { PasswordHash = desk.Hash, OneTime = false, Stamp = Credentials.NewStamp() }));
     }
 }
 
@@ -111,5 +110,5 @@ public sealed record SignOutEverywhere(PersonId Person) : UserAct(Person)
 {
     public override string Name => "signed-out-everywhere";
     public override bool IsOwn => true;
-    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) => new(desk.Account is { } account ? desk.Put(account with { Stamp = Passwords.Stamp() }) : NoAccount);
+    internal override ValueTask<Refusal?> DecideAsync(UserDesk desk) => new(desk.Account is { } account ? desk.Put(account with { Stamp = Credentials.NewStamp() }) : NoAccount);
 }

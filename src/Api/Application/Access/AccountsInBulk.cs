@@ -12,20 +12,9 @@ namespace Procedures.Api.Application.Access;
 /// Gives posts and accounts to many people at once: one transaction, after which open work follows once. Done again for people who have not chosen a
 /// password yet, it gives them new ones and the first are dead; who has chosen one keeps it.
 /// </summary>
-public sealed class AccountsInBulk
+public sealed class AccountsInBulk(UserTransactions users, ReferenceDataCache register, CaseClock clock, Rerouting rerouting, IMailTransport transport, AccessMails mails, bool provider)
 {
     private const int Most = 20_000;
-
-    private readonly UserTransactions users;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-    private readonly Rerouting rerouting;
-    private readonly IMailTransport transport;
-    private readonly AccessMails mails;
-    private readonly bool provider;
-
-    internal AccountsInBulk(UserTransactions users, ReferenceDataCache register, CaseClock clock, Rerouting rerouting, IMailTransport transport, AccessMails mails, bool provider) =>
-        (this.users, this.register, this.clock, this.rerouting, this.transport, this.mails, this.provider) = (users, register, clock, rerouting, transport, mails, provider);
 
     /// <summary>The ways that this installation has.</summary>
     public IReadOnlyList<string> WaysHere => [.. Ways.All.Where(way => way switch { Ways.Mail => transport.IsConfigured, Ways.Provider => provider, _ => true })];

@@ -1,5 +1,5 @@
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -18,7 +18,7 @@ internal sealed class HandingOutPlan(string way, UsersFound known, UserChanges c
 
     public async Task<Refusal?> MakeAsync(IReadOnlyCollection<PostHolder> rows)
     {
-        if (rows.Any(row => !known.People.ContainsKey(row.Person))) return Problems.NotFound;
+        if (rows.Any(row => !known.People.ContainsKey(row.Person))) return Refusals.NotFound;
         if (way == Ways.Mail && rows.Select(row => row.Person).Distinct().Count(person => !IsLeftAlone(person) && known.People[person].Email is null) is > 0 and var without)
             return new("no-address", $"Có {without} người không có thư điện tử; chọn phiếu in cho những người này.",
                 without == 1 ? "One person has no e-mail address; choose a slip for him." : $"{without} people have no e-mail address; choose slips for them.");
@@ -58,7 +58,7 @@ internal sealed class HandingOutPlan(string way, UsersFound known, UserChanges c
         if (way == Ways.Paper)
         {
             changes.WorksOnPaper(row.Person, true);
-            if (account is not null) changes.Put(account with { Enabled = false, Stamp = Passwords.Stamp() });
+            if (account is not null) changes.Put(account with { Enabled = false, Stamp = Credentials.NewStamp() });
             account = null;
         }
         else

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Rules;
@@ -9,9 +8,9 @@ namespace Procedures.Api.Application.Access;
 
 /// <summary>
 /// Passwords that are given out for one sign-in. They are made here, of 79 random bits: nobody finds them from a plain hash, and six thousand are written in
-/// a moment. What people choose themselves keeps the slow one (<see cref="SignIns.Hash"/>).
+/// a moment. What people choose themselves keeps the slow one (<see cref="PasswordHashes.Hash"/>).
 /// </summary>
-internal static class OneTimePasswords
+public static class OneTimePasswords
 {
     /// <summary>How many days one is good for: a rule value.</summary>
     public const string ValidFor = "account.one-time-valid";

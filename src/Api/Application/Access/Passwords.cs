@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
-using System.Security.Cryptography;
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Access;
 
 namespace Procedures.Api.Application.Access;
 
@@ -11,20 +10,10 @@ internal static class Passwords
 
     private static readonly FrozenSet<string> Known = Read();
 
-    /// <summary>A new stamp: whoever carries another is signed out.</summary>
-    public static string Stamp() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
-
-    /// <summary>One form of its letters, whichever the keyboard gives: ế is one letter on one and a letter with one or two marks on another.</summary>
-    public static string Written(string typed)
-    {
-        try { return typed.Normalize(); }
-        catch (ArgumentException) { return typed; } // half a letter
-    }
-
     /// <summary>Why a password is not good enough; null when it is.</summary>
     public static Text? FaultOf(string password, string userName, string name)
     {
-        password = Written(password);
+        password = Credentials.Normalized(password);
         if (password.Length < Shortest) return new($"Mật khẩu cần ít nhất {Shortest} ký tự: càng dài càng khó đoán. Một câu ngắn dễ nhớ là tốt.", $"A password has at least {Shortest} characters: the longer, the harder to guess. A short sentence is good.");
         if (password.Length > Longest) return new($"Mật khẩu dài nhất {Longest} ký tự.", $"A password has at most {Longest} characters.");
         if (password.Distinct().Count() < 5) return new("Mật khẩu lặp lại vài ký tự nên dễ đoán.", "The password repeats a few characters and is easy to guess.");
@@ -55,7 +44,7 @@ internal static class Passwords
 }
 
 /// <summary>Names to sign in with: nguyen van an → annv.</summary>
-internal static class UserNames
+public static class UserNames
 {
     public const int Shortest = 3, Longest = 50;
 

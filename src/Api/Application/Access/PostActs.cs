@@ -1,4 +1,4 @@
-using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
 
@@ -28,7 +28,7 @@ public sealed record EndPost(PersonId Person, int Position, DateOnly To) : UserA
 
     internal override async ValueTask<Refusal?> DecideAsync(UserDesk desk)
     {
-        if (desk.Directory.AllPostsOf(Person).FirstOrDefault(post => post.Id == Position) is not { } post) return Problems.NotFound;
+        if (desk.Directory.AllPostsOf(Person).FirstOrDefault(post => post.Id == Position) is not { } post) return Refusals.NotFound;
         if (post.To is { } over && over < desk.Today) return new("already-ended", "Chức danh này đã kết thúc.", "This post has ended already.");
         if (To == default) return At("to", "Đề nghị nhập ngày cuối cùng giữ chức danh, ví dụ 05/02/2026.", "Give the last day, e.g. 05/02/2026.");
         if (To < post.From.AddDays(-1)) return At("to", $"Chức danh bắt đầu từ {Written(post.From)}; ngày cuối không ở trước đó.", $"The post begins on {Written(post.From)}; it cannot end before.");

@@ -1,5 +1,5 @@
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 
 namespace Procedures.Api.Application.Access;

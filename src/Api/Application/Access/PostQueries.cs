@@ -27,20 +27,13 @@ public sealed record PostPageView(
     IReadOnlyList<PostRowView> Items, string? Next, int Total, int People, int Open, int Waiting, int All, int CellsWithoutSecretary, IReadOnlyList<string> Ways);
 
 /// <summary>Posts with their holders and accounts, for administrators.</summary>
-public sealed class PostQueries
+public sealed class PostQueries(AccountStore accounts, AccountsInBulk bulk, ImportStore imports, Views views)
 {
     public const string Open = "open", Waiting = "one-time";
     private const int PageSize = 100;
 
     /// <summary>Without these a cell or a committee cannot work; the others are shown where somebody holds them.</summary>
     private static readonly string[] Needed = [Roles.CellSecretary, Roles.CommitteeSecretary, Roles.OrganisationOfficer, Roles.ProvincialOrganisationOfficer];
-
-    private readonly AccountStore accounts;
-    private readonly AccountsInBulk bulk;
-    private readonly ImportStore imports;
-    private readonly Views views;
-
-    internal PostQueries(AccountStore accounts, AccountsInBulk bulk, ImportStore imports, Views views) => (this.accounts, this.bulk, this.imports, this.views) = (accounts, bulk, imports, views);
 
     public async Task<PostPageView> ListAsync(Viewer viewer, PostQuery query, Language language)
     {

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Setup;
 using Procedures.Api.Application.Timers;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -16,20 +15,8 @@ public sealed record ActingUser(PersonId? Person, string Name, bool Administrato
 }
 
 /// <summary>Acts on accounts, posts and absences. The act, its entry in the protocol and the note that open work has to follow are one commit; then the work follows.</summary>
-public sealed class UserCommands
+public sealed class UserCommands(UserTransactions users, AccountStore accounts, ReferenceDataCache register, CaseClock clock, Rerouting rerouting, CaseRunner runner)
 {
-    private readonly UserTransactions users;
-    private readonly AccountStore accounts;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-    private readonly Rerouting rerouting;
-
-    internal UserCommands(UserTransactions users, AccountStore accounts, ReferenceDataCache register, CaseClock clock, Rerouting rerouting) =>
-        (this.users, this.accounts, this.register, this.clock, this.rerouting) = (users, accounts, register, clock, rerouting);
-
-    /// <summary>Told of whom something was not done because of a case that only its circle knows.</summary>
-    internal Func<PersonId, Task>? Attempted { get; init; }
-
     /// <summary>What would come of an act: the refusal, or what to know before. Changes nothing.</summary>
     public Task<UserActResult> LookAsync(ActingUser by, UserAct act) => RunAsync(by, act, null, write: false);
 
@@ -97,7 +84,7 @@ public sealed class UserCommands
         {
             var account = await changes.AccountAsync(act.Person);
             if (await changes.RepeatsAsync(idempotency) is { } same) return same ? new UserActResult(null, [], Account: account, Repeated: true) : UserActResult.No(Idempotency.KeyReused);
-            if (await changes.PersonAsync(act.Person) is not { } person) return UserActResult.No(Problems.NotFound);
+            if (await changes.PersonAsync(act.Person) is not { } person) return UserActResult.No(Refusals.NotFound);
             var desk = new UserDesk(by, act.Person, person.Name, person.State, account, clock.Today, password?.Hash, OneTimePasswords.EndOf(register, clock), changes);
             if (await act.DecideAsync(desk) is { } refusal) return UserActResult.No(refusal);
             if (act is GivePost given && await changes.IsBarredAsync(given.Person, given.From, register.Current)) return UserActResult.No(Refusal.SpeakFirst);
@@ -106,7 +93,7 @@ public sealed class UserCommands
             await changes.CommitAsync(by.Person, by.Name, idempotency);
             return new UserActResult(null, desk.Warnings, password?.Shown, desk.Account);
         });
-        if (result.Refusal == Refusal.SpeakFirst && Attempted is { } tell) await tell(act.Person);
+        if (result.Refusal == Refusal.SpeakFirst) await runner.TellOfAttemptAsync(act.Person);
         return result;
     }
 }

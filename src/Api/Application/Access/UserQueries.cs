@@ -3,8 +3,8 @@ using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Access;
 

@@ -55,7 +55,7 @@ public sealed record Viewer(string Account, PersonId Person, string UserName, st
 }
 
 /// <summary>The viewer as storage's gate asks for him.</summary>
-internal static class ViewerForReads
+public static class ViewerForReads
 {
     public static ReadScope ForReads(this Viewer viewer) => new(viewer.Person, viewer.Paths, viewer.Administrator)
     {

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Campaigns;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>A board as a workbook, ready for paper: all units with their figures, the whole first. Where a unit has none below it, all its cases.</summary>
-internal sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases) : ITakenList
+public sealed class BoardList(CampaignQueries campaigns, CampaignCaseList cases) : ITakenList
 {
     public const string Campaign = "campaign";
     private const double Wide = 36, Narrow = 14;

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Campaigns;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>The list behind a number of a board as a workbook: the organisations or people, where each stands and with whom.</summary>
-internal sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
+public sealed class CampaignCaseList(CampaignQueries campaigns) : ITakenList
 {
     private const double Wide = 36;
 

@@ -1,26 +1,15 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Campaigns;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What somebody does to a campaign beside its work: opens its case, stops and resumes the opening of its cases.</summary>
-public sealed class CampaignCommands
+public sealed class CampaignCommands(CampaignStore campaigns, CampaignAccess access, CaseCommands cases, CaseQueries reads, CaseRunner runner)
 {
-    private readonly CampaignStore campaigns;
-    private readonly CampaignAccess access;
-    private readonly CaseCommands cases;
-    private readonly CaseQueries reads;
-    private readonly CaseRunner runner;
-
-    internal CampaignCommands(CampaignStore campaigns, CampaignAccess access, CaseCommands cases, CaseQueries reads, CaseRunner runner) =>
-        (this.campaigns, this.access, this.cases, this.reads, this.runner) = (campaigns, access, cases, reads, runner);
-
     /// <summary>Opens the launching case. While one of the same procedure runs there, units are added to that one.</summary>
     public async Task<ActResult> OpenAsync(Viewer viewer, OpenCaseRequest request, Idempotency? idempotency, CancellationToken cancel = default)
     {
@@ -34,7 +23,7 @@ public sealed class CampaignCommands
     /// <returns>why not; null: done</returns>
     public async Task<Refusal?> MoveAsync(Viewer viewer, CaseId id, string? step, string? milestone, DateOnly? to, string? reason, CancellationToken cancel = default)
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return Problems.NotFound;
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return Refusals.NotFound;
         if (!seen.Keeps) return Refusal.NotAllowed;
         if (to is not { } day) return Refusal.At("to", "invalid", new("Đề nghị nhập ngày mới.", "Enter the new day."));
         var by = new Actor(viewer.Person, viewer.Name, viewer.Posts.FirstOrDefault()?.Role, viewer.Posts.FirstOrDefault()?.Organisation, viewer.Administrator);
@@ -45,9 +34,9 @@ public sealed class CampaignCommands
     /// <returns>why not; null: done, also when it was so already</returns>
     public async Task<Refusal?> StopAsync(Viewer viewer, CaseId id, string? step, bool stop, CancellationToken cancel = default)
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return Problems.NotFound;
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return Refusals.NotFound;
         if (!seen.Keeps) return Refusal.NotAllowed;
-        await campaigns.MoveAsync(seen.Stored, stop ? CampaignRow.Opening : CampaignRow.Stopped, stop ? CampaignRow.Stopped : CampaignRow.Opening, cancel);
+        await campaigns.MoveAsync(seen.Stored, stop ? CampaignStates.Opening : CampaignStates.Stopped, stop ? CampaignStates.Stopped : CampaignStates.Opening, cancel);
         return null;
     }
 }

@@ -2,25 +2,18 @@ using System.Collections.Concurrent;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Campaigns;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Counts what running campaigns have come to, and tells the case that waits for it when that may be enough: the case decides.</summary>
-public sealed class CampaignKeeper
+public sealed class CampaignKeeper(CampaignStore campaigns, CaseRunner runner, ReferenceDataCache registers, CaseClock clock)
 {
     private const int AtOnce = 500;
 
-    private readonly CampaignStore campaigns;
-    private readonly CaseRunner runner;
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
     // for what its case was asked last: once a day, and whenever that may be enough
     private readonly ConcurrentDictionary<(CaseId, string), (DateOnly Day, int Open)> asked = [];
-
-    internal CampaignKeeper(CampaignStore campaigns, CaseRunner runner, ReferenceDataCache registers, CaseClock clock) => (this.campaigns, this.runner, this.registers, this.clock) = (campaigns, runner, registers, clock);
 
     /// <summary>How many campaigns have ended by it.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
@@ -48,13 +41,13 @@ public sealed class CampaignKeeper
     {
         foreach (var campaign in await campaigns.EndingAsync(cancel))
         {
-            var (end, after) = (new EndAsking(campaign.State == CampaignRow.Withdrawn) { By = Actor.Clock }, -1L);
+            var (end, after) = (new EndAsking(campaign.State == CampaignStates.Withdrawn) { By = Actor.Clock }, -1L);
             while (await campaigns.OpenedAfterAsync(campaign, after, AtOnce, cancel) is { Count: > 0 } cases)
             {
                 await runner.HandleManyAsync([.. cases.Select(one => (one.Case, (Command)end))], cancel);
                 after = cases[^1].Row;
             }
-            await campaigns.MoveAsync(campaign, campaign.State, CampaignRow.Ended, cancel);
+            await campaigns.MoveAsync(campaign, campaign.State, CampaignStates.Ended, cancel);
         }
     }
 }

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What one receiver reads of a unit's cases in a campaign.</summary>
 /// <param name="Unit">where he holds his post</param>
-internal sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArray<CampaignLetter.Line> Lines)
+public sealed record CampaignLetter(OrganisationId Unit, Holder To, ImmutableArray<CampaignLetter.Line> Lines)
 {
     /// <summary>So many cases of the unit have not reached a milestone.</summary>
     public sealed record Line(int At, Milestone Milestone, int Count, DateOnly? Due)

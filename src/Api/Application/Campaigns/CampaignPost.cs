@@ -1,26 +1,20 @@
 using System.Globalization;
 using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Puts letters of campaigns into the outbox: one a unit, receiver and day, whoever calls for it.</summary>
-internal sealed class CampaignPost(IStore store, Outbox outbox, ReferenceDataCache registers, CaseClock clock)
+public sealed class CampaignPost(Outbox outbox, ReferenceDataCache registers, CaseClock clock)
 {
-    private static readonly Statement ReadWritten = new("select 1 from outbox where key = $1 or key = $2 limit 1", Str, Str);
-
     /// <summary>Whether he was written to today or on the last working day.</summary>
-    public async Task<bool> IsWrittenAsync(StoredCampaign campaign, CampaignLetter letter, DateOnly today, CancellationToken cancel)
+    public Task<bool> IsWrittenAsync(StoredCampaign campaign, CampaignLetter letter, DateOnly today, CancellationToken cancel)
     {
-        var written = false;
         var before = registers.Current.CalendarOf(letter.Unit, today).LastWorkingDayOnOrBefore(today.AddDays(-1));
-        await store.ReadAsync(cancel, new Query(ReadWritten.With(KeyOf(campaign, letter, today), KeyOf(campaign, letter, before)), _ => written = true));
-        return written;
+        return outbox.HasEitherAsync(KeyOf(campaign, letter, today), KeyOf(campaign, letter, before), cancel);
     }
 
     /// <param name="ahead">nothing in it is late yet</param>

@@ -3,17 +3,14 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Campaigns;
 
@@ -31,20 +28,9 @@ public sealed record PreviewUnitView(OrganisationReference Unit, int Count);
 public sealed record PreviewListView(int Count, IReadOnlyList<string> First);
 
 /// <summary>Looks at the scope before anybody launches; changes nothing.</summary>
-public sealed class CampaignPreview
+public sealed class CampaignPreview(OpenCaseStore openCases, CaseStore cases, CaseDryRun looks, ScopeFinder scopes, ReferenceDataCache registers, Views views)
 {
     private const int Shown = 20;
-    private static readonly Statement ReadOpen = new($"select subject_kind, subject_person, organisation, number from cases where procedure = $1 and status in ('running', 'suspended') and {ByClass.Open}", Str);
-
-    private readonly IStore store;
-    private readonly CaseStore cases;
-    private readonly CaseDryRun looks;
-    private readonly ScopeFinder scopes;
-    private readonly ReferenceDataCache registers;
-    private readonly Views views;
-
-    internal CampaignPreview(IStore store, CaseStore cases, CaseDryRun looks, ScopeFinder scopes, ReferenceDataCache registers, Views views) =>
-        (this.store, this.cases, this.looks, this.scopes, this.registers, this.views) = (store, cases, looks, scopes, registers, views);
 
     /// <summary>Null when there is nothing to launch at this work item, or it is not there for the viewer.</summary>
     public async Task<LaunchPreviewView?> OfAsync(Viewer viewer, WorkItemKey key, Language language, CancellationToken cancel = default)
@@ -88,7 +74,7 @@ public sealed class CampaignPreview
     {
         var open = new Dictionary<(int, PersonId?, OrganisationId), string>();
         foreach (var (index, opens) in campaign.Opens.Index())
-            await store.ReadAsync(cancel, new Query(ReadOpen.With(opens.Procedure), row => open.TryAdd((index, row.Text(0) == Subject.OrganisationKind ? null : row.PersonOrNull(1), row.Organisation(2)), row.Text(3))));
+            foreach (var found in await openCases.OfProcedureAsync(opens.Procedure, cancel)) open.TryAdd((index, found.Person, found.Organisation), found.Number);
         return open;
     }
 

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -11,20 +12,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Boards and their lists for one viewer: sums of short rows, never a case's state.</summary>
-public sealed class CampaignQueries
+public sealed class CampaignQueries(CampaignStore campaigns, CampaignAccess access, SubCaseStore subCases, UnitTableQueries tables, PlanQueries plans, ReferenceDataCache register, Views views)
 {
     private const int UnitsOnPage = 50;
-
-    private readonly CampaignStore campaigns;
-    private readonly CampaignAccess access;
-    private readonly SubCaseStore subCases;
-    private readonly UnitTableQueries tables;
-    private readonly PlanQueries plans;
-    private readonly ReferenceDataCache register;
-    private readonly Views views;
-
-    internal CampaignQueries(CampaignStore campaigns, CampaignAccess access, SubCaseStore subCases, UnitTableQueries tables, PlanQueries plans, ReferenceDataCache register, Views views) =>
-        (this.campaigns, this.access, this.subCases, this.tables, this.plans, this.register, this.views) = (campaigns, access, subCases, tables, plans, register, views);
 
     /// <summary>Those in which the viewer has something to see, the latest first.</summary>
     public async Task<Page<CampaignListView>> ListAsync(Viewer viewer, string? cursor, Language language, CancellationToken cancel = default)
@@ -65,7 +55,7 @@ public sealed class CampaignQueries
         if (context.Organisations.Find(shown) is null || unit is not null && shown != top && !viewer.Sees(context.Organisations.PathAt(shown, context.Today))) return null;
         var opens = BoardProcedures.Shown(seen.Drawn, filter);
         var all = (await OwnAsync(seen, viewer, context, opens, cancel)).Where(pair => context.Organisations.IsWithin(pair.Key, shown, context.Today)).ToDictionary();
-        var choices = UnitFilter.ChoicesFor(all.Keys, seen.Drawn, context);
+        var choices = UnitChoices.Of(all.Keys, seen.Drawn, context);
         var some = filter?.MilestoneIn(seen.Drawn);
         var counted = some is { } milestone ? await OfMilestoneAsync(seen, milestone, shown, opens, viewer, context, cancel) : all;
         var within = filter is null || filter == UnitFilter.None ? counted : counted.Where(pair => filter.Holds(pair.Key, context.Organisations, context.Today)).ToDictionary();

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -22,20 +21,9 @@ public sealed record CampaignReminderView(OrganisationReference Unit, string To,
 /// Reminds units of what they have not reached: when somebody asks for it, after he has seen the letters; and by themselves on the days that a milestone's ladder says.
 /// One mail a unit and day, however many of its cases are behind.
 /// </summary>
-public sealed class CampaignReminders
+public sealed class CampaignReminders(CampaignStore campaigns, CampaignAccess access, SubCaseStore subCases, CampaignPost post, ReferenceDataCache registers, Views views, CaseClock clock, CampaignWeeks weeks)
 {
-    private readonly CampaignStore campaigns;
-    private readonly CampaignAccess access;
-    private readonly SubCaseStore subCases;
-    private readonly CampaignPost post;
-    private readonly ReferenceDataCache registers;
-    private readonly Views views;
-    private readonly CaseClock clock;
-    private readonly CampaignWeeks weeks;
     private readonly ConcurrentDictionary<(CaseId, string), DateOnly> reminded = [];
-
-    internal CampaignReminders(CampaignStore campaigns, CampaignAccess access, SubCaseStore subCases, CampaignPost post, ReferenceDataCache registers, Views views, CaseClock clock, CampaignWeeks weeks) =>
-        (this.campaigns, this.access, this.subCases, this.post, this.registers, this.views, this.clock, this.weeks) = (campaigns, access, subCases, post, registers, views, clock, weeks);
 
     /// <summary>The letters to these units as they would go out now; null when the campaign is not there for the viewer. Units in which nothing is late get none.</summary>
     public async Task<IReadOnlyList<CampaignReminderView>?> PreviewAsync(Viewer viewer, CaseId id, string? step, IReadOnlyCollection<int> units, Language language, CancellationToken cancel = default)
@@ -51,7 +39,7 @@ public sealed class CampaignReminders
     /// <summary>Sends them; answers how many went out.</summary>
     public async Task<(int Sent, Refusal? Refusal)> SendAsync(Viewer viewer, CaseId id, string? step, IReadOnlyCollection<int> units, string? note, CancellationToken cancel = default)
     {
-        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return (0, Problems.NotFound);
+        if (await access.FindAsync(viewer, id, step, cancel) is not { } seen) return (0, Refusals.NotFound);
         var (today, sent) = (clock.Today, 0);
         foreach (var letter in await LettersAsync(seen, viewer, units, today, cancel))
             if (!await post.IsWrittenAsync(seen.Stored, letter, today, cancel) && await post.QueueAsync(seen.Stored, letter, today, note, ahead: false, cancel)) sent++;

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Storage.Campaigns;
 
 namespace Procedures.Api.Application.Campaigns;
 

@@ -1,28 +1,19 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Campaigns;
 using Procedures.Deadlines;
 using Procedures.Definitions;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>On the first working day of the week whoever keeps a campaign reads what has changed in it, unit by unit; where nothing has, no mail goes out.</summary>
-internal sealed class CampaignWeeks(IStore store, CampaignStore campaigns, Outbox outbox, ReferenceDataCache registers, CaseClock clock)
+public sealed class CampaignWeeks(CampaignStore campaigns, Outbox outbox, ReferenceDataCache registers, CaseClock clock)
 {
     private const int WeeksBack = 8;
-
-    private static readonly Statement ReadKeepers = new(
-        """
-        select distinct a.person, p.name from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join persons p on p.id = a.person
-        where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.box in ('mine', 'queue') order by a.person
-        """, Case, Str);
-    private static readonly Statement ReadBefore = new("select model from outbox where key = $1", Str);
 
     public static bool IsFirstWorkingDay(DateOnly today, WorkingCalendar calendar)
     {
@@ -35,8 +26,7 @@ internal sealed class CampaignWeeks(IStore store, CampaignStore campaigns, Outbo
     {
         var (today, register) = (clock.Today, registers.Current);
         if (campaign.Class.IsNeedToKnow() || !IsFirstWorkingDay(today, register.CalendarOf(campaign.Organisation, today))) return 0;
-        var keepers = new List<(PersonId Person, string Name)>();
-        await store.ReadAsync(cancel, new Query(ReadKeepers.With(campaign.Id, campaign.Step), row => keepers.Add((row.Person(0), row.Text(1)))));
+        var keepers = await campaigns.KeepersAsync(campaign, cancel);
         if (keepers.Count == 0) return 0;
         var tallies = await campaigns.TalliesAsync(campaign, today, cancel: cancel);
         var total = Sum.Of(tallies.Values, today);
@@ -58,7 +48,7 @@ internal sealed class CampaignWeeks(IStore store, CampaignStore campaigns, Outbo
     {
         CampaignWeekMail? last = null;
         for (var day = today.AddDays(-1); last is null && day > today.AddDays(-7 * WeeksBack) && day >= campaign.LaunchedAt.Day; day = day.AddDays(-1))
-            await store.ReadAsync(cancel, new Query(ReadBefore.With(KeyOf(campaign, person, day)), row => last = row.TextOrNull(0) is { } model ? MailJson.Read(MailKinds.CampaignWeek, model) as CampaignWeekMail : null));
+            if (await outbox.ModelAsync(KeyOf(campaign, person, day), cancel) is { } model) last = MailJson.Read(MailKinds.CampaignWeek, model) as CampaignWeekMail;
         return last?.Units.ToDictionary(unit => unit.Unit) ?? [];
     }
 

@@ -15,10 +15,10 @@ internal static class CampaignWords
 {
     public static string State(string state, ViewContext context) => state switch
     {
-        CampaignRow.Preparing => context.Say("Đang lập danh sách", "Laying down the scope"),
-        CampaignRow.Opening => context.Say("Đang mở hồ sơ", "Opening the cases"),
-        CampaignRow.Stopped => context.Say("Đã dừng mở hồ sơ", "Opening was stopped"),
-        CampaignRow.Running => context.Say("Đang thực hiện", "Running"),
+        CampaignStates.Preparing => context.Say("Đang lập danh sách", "Laying down the scope"),
+        CampaignStates.Opening => context.Say("Đang mở hồ sơ", "Opening the cases"),
+        CampaignStates.Stopped => context.Say("Đã dừng mở hồ sơ", "Opening was stopped"),
+        CampaignStates.Running => context.Say("Đang thực hiện", "Running"),
         _ => context.Say("Đã kết thúc", "Ended"),
     };
 

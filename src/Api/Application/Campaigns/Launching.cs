@@ -5,12 +5,10 @@ using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Campaigns;
 
@@ -18,7 +16,7 @@ namespace Procedures.Api.Application.Campaigns;
 /// Carries out what somebody has launched: lays down the scope, once, then opens the cases in blocks, each committed with its rows. It may be stopped, die in the
 /// middle, and run on several hosts at once: whoever has a row that is still planned gets one case.
 /// </summary>
-public sealed class Launching : IDisposable
+public sealed class Launching(IDatabase database, CampaignStore campaigns, ScopeFinder scopes, CaseRunner runner, MilestoneMoves moves, ReferenceDataCache registers, CaseClock clock, ILogger<Launching> log) : IDisposable
 {
     private const int LaidAtOnce = 2_000;
     // while others write
@@ -34,21 +32,7 @@ public sealed class Launching : IDisposable
     // so many cases change which way a database reads its tables, and ten times as many do so again
     private const int Many = 2_000;
 
-    private static readonly Statement ReadNumber = new("select number from cases where id = $1", Case);
-    private static readonly Statement ReadName = new("select name from persons where id = $1", Int);
-
-    private readonly IStore store;
-    private readonly CampaignStore campaigns;
-    private readonly ScopeFinder scopes;
-    private readonly CaseRunner runner;
-    private readonly MilestoneMoves moves;
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
-    private readonly ILogger<Launching> log;
     private readonly SemaphoreSlim oneAtATime = new(1);
-
-    internal Launching(IStore store, CampaignStore campaigns, ScopeFinder scopes, CaseRunner runner, MilestoneMoves moves, ReferenceDataCache registers, CaseClock clock, ILogger<Launching> log) =>
-        (this.store, this.campaigns, this.scopes, this.runner, this.moves, this.registers, this.clock, this.log) = (store, campaigns, scopes, runner, moves, registers, clock, log);
 
     /// <summary>So many cases are decided and written together; fewer while somebody else has to wait for it.</summary>
     internal int Block { get; set; } = 200;
@@ -76,7 +60,7 @@ public sealed class Launching : IDisposable
         var register = await registers.RefreshAsync(cancel);
         if (register.Definitions.Find(campaign.Version)?.Nodes.GetValueOrDefault(campaign.Step)?.Campaign is not { } drawn) throw new KeyNotFoundException($"{campaign.Version} opens nothing at {campaign.Step}.");
         if (campaign.Moves > campaign.Told) await moves.TellAsync(campaign, drawn, Block, cancel);
-        if (campaign.State == CampaignRow.Preparing) await LayAsync(campaign, drawn, register, cancel);
+        if (campaign.State == CampaignStates.Preparing) await LayAsync(campaign, drawn, register, cancel);
         var opened = 0;
         do
         {
@@ -88,15 +72,15 @@ public sealed class Launching : IDisposable
             }
             await CloseLeavingAsync(campaign, drawn, cancel);
         }
-        while (!await campaigns.OpenedAsync(campaign, cancel) && await campaigns.StateAsync(campaign, cancel) == CampaignRow.Opening);
-        if (opened >= Many) await store.MeasureGrownAsync(cancel);
+        while (!await campaigns.OpenedAsync(campaign, cancel) && await campaigns.StateAsync(campaign, cancel) == CampaignStates.Opening);
+        if (opened >= Many) await database.MeasureGrownAsync(cancel);
         return opened;
     }
 
     private async Task LayAsync(StoredCampaign campaign, Campaign drawn, ReferenceData register, CancellationToken cancel)
     {
         await campaigns.ClearAsync(campaign, cancel);
-        var (block, written, waited, most) = (new List<InScope>(LaidAtOnce), Task.CompletedTask, store.Waited, LaidAtOnce);
+        var (block, written, waited, most) = (new List<InScope>(LaidAtOnce), Task.CompletedTask, database.Waited, LaidAtOnce);
         await foreach (var one in scopes.FindAsync(drawn, campaign.Launch, campaign.Organisation, register, cancel))
         {
             block.Add(one);
@@ -112,8 +96,8 @@ public sealed class Launching : IDisposable
             await written;
             var found = block;
             written = Task.Run(() => campaigns.LayAsync(campaign, found, register.Directory, clock.Today, cancel), cancel);
-            most = store.Waited > waited ? FewLaid : LaidAtOnce;
-            waited = store.Waited;
+            most = database.Waited > waited ? FewLaid : LaidAtOnce;
+            waited = database.Waited;
             block = new List<InScope>(most);
         }
     }
@@ -121,62 +105,26 @@ public sealed class Launching : IDisposable
     /// <summary>Opens the cases of one procedure: how many, and whether it came to their end. It does not when somebody stops the campaign.</summary>
     private async Task<(int Opened, bool IsOver)> OpenAsync(StoredCampaign campaign, Campaign drawn, int index, CancellationToken cancel)
     {
-        var (opened, measured, waited, quiet) = (0, Many, store.Waited, Quiet);
+        var (opened, measured, waited, quiet) = (0, Many, database.Waited, Quiet);
         var given = MilestoneMoves.GivenFor(campaign, drawn);
-        await using var line = new OpeningLine<PlannedBlock>(runner, store, drawn.Opens[index].Begins, async (read, last, within) =>
+        await using var line = new OpeningLine<PlannedBlock>(runner, database, drawn.Opens[index].Begins, async (read, last, within) =>
         {
-            quiet = store.Waited > waited ? 0 : quiet + 1;
-            waited = store.Waited;
+            quiet = database.Waited > waited ? 0 : quiet + 1;
+            waited = database.Waited;
             var rows = await campaigns.PlannedAsync(read, campaign, index, last?.Last ?? -1, quiet < Quiet ? Math.Min(Block, Few) : Block, hold: within);
-            return new PlannedBlock(this, campaign, index, rows, [.. rows.Select(row => Opening(row, campaign, index, given))]) { LeavesRoom = quiet < Quiet };
+            return new PlannedBlock(campaigns, registers, clock, campaign, index, rows, [.. rows.Select(row => Opening(row, campaign, index, given))]) { LeavesRoom = quiet < Quiet };
         }, cancel);
-        while (!cancel.IsCancellationRequested && await campaigns.StateAsync(campaign, cancel) == CampaignRow.Opening)
+        while (!cancel.IsCancellationRequested && await campaigns.StateAsync(campaign, cancel) == CampaignStates.Opening)
         {
             var began = Stopwatch.GetTimestamp();
             if (await line.OpenAsync() is not var (count, plan)) return (opened, true);
             opened += count;
             if (plan.LeavesRoom) await Task.Delay(TimeSpan.FromMilliseconds(Math.Min(Stopwatch.GetElapsedTime(began).TotalMilliseconds * Rests, LongestRest)), CancellationToken.None);
             if (opened < measured) continue;
-            await store.MeasureGrownAsync(cancel);
+            await database.MeasureGrownAsync(cancel);
             measured *= 10;
         }
         return (opened, false);
-    }
-
-    /// <summary>People or organisations of a scope who get their cases in one commit, and are counted in it.</summary>
-    private sealed class PlannedBlock(Launching launching, StoredCampaign campaign, int opens, List<PlannedRow> rows, IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
-    {
-        private readonly SubCaseCount counts = new(campaign.Id, campaign.Step);
-        private readonly List<Call> moved = [], excluded = [];
-
-        public long Last => rows[^1].Row;
-        public override IEnumerable<Call> Before => counts.Calls.Concat(moved);
-        public override IEnumerable<Call> After => excluded;
-
-        public override async Task<bool> StandsAsync(Func<Query[], Task> read) => (await launching.campaigns.PlannedAsync(read, campaign, opens, rows[0].Row - 1, rows.Count, hold: true)).SequenceEqual(rows);
-
-        public override async Task NoteAsync(Func<Query[], Task> read, int index, RunResult result)
-        {
-            var (row, opening) = (rows[index], Openings[index]);
-            var planned = new SubCaseRow
-            {
-                Parent = campaign.Id, Step = campaign.Step, Row = row.Row, Organisation = row.Organisation, Person = row.Person, UnitPath = row.UnitPath, Grassroots = row.Grassroots, State = SubCaseRow.Planned, Added = row.Added,
-            };
-            switch (result)
-            {
-                case RunResult.Done done:
-                    var place = launching.PlaceOf(row, opening);
-                    if (place != (row.UnitPath, row.Grassroots)) moved.Add(SubCaseStatements.Place.With(campaign.Id, campaign.Step, row.Row, opening.Organisation, place.UnitPath, place.Grassroots));
-                    counts.Change(planned, SubCaseCalls.RowOf(done.Case, place.UnitPath, place.Grassroots)! with { Added = row.Added });
-                    break;
-                // who could not get a case stands in the scope with the reason, and is counted apart
-                case RunResult.Refused refused:
-                    var reason = refused.Other is { } other ? await launching.OpenAlreadyAsync(row, other, read) : refused.Refusal.Sentence.Vi;
-                    excluded.Add(SubCaseStatements.Exclude.With(campaign.Id, campaign.Step, row.Row, reason));
-                    counts.Change(planned, planned with { State = SubCaseRow.Excluded, Reason = reason });
-                    break;
-            }
-        }
     }
 
     private OpenCase Opening(PlannedRow row, StoredCampaign campaign, int index, ImmutableSortedDictionary<string, JsonElement> given)
@@ -190,21 +138,6 @@ public sealed class Launching : IDisposable
         {
             By = Actor.Clock, Occasion = campaign.Launch.Period is { } period ? new Occasion(period) : null, Parent = new ParentCase(campaign.Id, campaign.Version, campaign.Step, row.Row) { Name = campaign.Name, Given = given.IsEmpty ? null : given },
         };
-    }
-
-    /// <summary>Where his case hangs: mostly where he was planned.</summary>
-    private (string UnitPath, OrganisationId Grassroots) PlaceOf(PlannedRow row, OpenCase opening)
-    {
-        var (directory, today) = (registers.Current.Directory, clock.Today);
-        return directory.PathAt(opening.Organisation, today) is var path && path == row.UnitPath ? (path, row.Grassroots) : (path, SubCaseCalls.GrassrootsOf(opening.Organisation, directory, today));
-    }
-
-    private async Task<string> OpenAlreadyAsync(PlannedRow row, CaseId other, Func<Query[], Task> read)
-    {
-        var (number, name) = ("", registers.Current.Directory.NameOf(row.Organisation));
-        await read([new Query(ReadNumber.With(other), found => number = found.Text(0))]);
-        if (row.Person is { } person) await read([new Query(ReadName.With(person), found => name = found.Text(0))]);
-        return CampaignRefusals.OpenAlready(name, number).Sentence.Vi;
     }
 
     /// <summary>Cases whose subjects were taken out of the scope end, whoever has work in them.</summary>

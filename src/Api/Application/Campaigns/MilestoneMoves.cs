@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Campaigns;
@@ -9,13 +8,12 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>Tells the cases of a campaign that a milestone has another day, and writes to those who have not reached it.</summary>
-internal sealed class MilestoneMoves(IStore store, CampaignStore campaigns, CaseRunner runner, CampaignPost post, ReferenceDataCache registers, CaseClock clock)
+public sealed class MilestoneMoves(CampaignStore campaigns, CaseRunner runner, CampaignPost post, ReferenceDataCache registers, CaseClock clock)
 {
     /// <summary>Begun anew as often as needed: a case that knows it already gets no entry, a unit that was written to no other mail.</summary>
     public async Task TellAsync(StoredCampaign campaign, Campaign drawn, int block, CancellationToken cancel)
     {
-        var moves = new List<MilestoneMoved>();
-        await store.ReadAsync(cancel, new Query(StoredCases.ReadEntries.With(campaign.Id, int.MaxValue), row => moves.AddRange(Entries.Read(row).Events.OfType<MilestoneMoved>().Where(move => move.Step == campaign.Step))));
+        var moves = await campaigns.MovesAsync(campaign, cancel);
         var change = new ChangeCampaign(campaign.Name, GivenFor(campaign, drawn), moves.Count == 0 ? "" : moves[^1].Reason) { By = Actor.Clock };
         var after = -1L;
         while (await campaigns.OpenedAfterAsync(campaign, after, block, cancel) is { Count: > 0 } cases)

@@ -1,39 +1,17 @@
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Campaigns;
 
-/// <summary>Somebody whom a launch means.</summary>
-/// <param name="Excluded">why he gets no case: an id of the drawing</param>
-internal sealed record InScope(ScopeKey Key, OrganisationId Organisation, PersonId? Person, string Name, string? Excluded = null);
-
 /// <summary>Whom a step means by its drawing and the register of the counting day. The preview and the launch ask here alike.</summary>
-internal sealed class ScopeFinder(IStore store)
+public sealed class ScopeFinder(ScopeStore scopes)
 {
-    // what is read of more people than this outlives the collector's next round
-    private const int Page = 1_000;
-
-    private static readonly Statement ReadPeople = new("select id from persons where unit_path >= $1 and unit_path < $2", Str, Str);
-    private static readonly Statement ReadMembers = Reading(Said("record")), ReadStates = Reading($"p.name, {Said("state")}, {Said("organisation")}");
-
-    // Neither a join nor the index of paths is left to choose: with them PostgreSQL reads the whole province for each page. Of a person's rows over the day the one written last answers.
-    private static Statement Reading(string columns) => new(
-        $"""
-        select p.id, {columns} from (select id, name, (select max(n.id) from member_rows n where n.person = persons.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) as answers
-        from persons where id >= $1 and id <= $2 and unit_path || '' >= $4 and unit_path || '' < $5) p order by p.id
-        """, Int, Int, Day, Str, Str);
-
-    private static string Said(string column) => $"(select r.{column} from member_rows r where r.id = p.answers)";
-
     /// <summary>What the columns say: for these nobody's whole record is read.</summary>
     private static bool IsPlain(Reference reference) => reference.IsRule || reference.Name is "subject.person" or "subject.name" or "subject.state" or "subject.cell" || !reference.Name.StartsWith("subject.", StringComparison.Ordinal);
 
@@ -61,7 +39,7 @@ internal sealed class ScopeFinder(IStore store)
 
     private async IAsyncEnumerable<InScope> OrganisationsAsync(Condition condition, int index, OrganisationId top, Campaign campaign, CampaignLaunched launch, ReferenceData register, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var facts = await OrganisationSnapshot.ReadAsync(store, launch.On, cancel);
+        var facts = await scopes.OrganisationsAsync( launch.On, cancel);
         foreach (var id in register.Directory.WithinAt(top, launch.On).Order())
         {
             var organisation = register.Directory.Get(id);
@@ -73,18 +51,9 @@ internal sealed class ScopeFinder(IStore store)
     private async IAsyncEnumerable<InScope> MembersAsync(Condition condition, int index, OrganisationId top, Campaign campaign, CampaignLaunched launch, ReferenceData register, [EnumeratorCancellation] CancellationToken cancel)
     {
         var path = register.Directory.ReachAt(top, launch.On);
-        var (end, people, page) = (string.Concat(path.AsSpan(0, path.Length - 1), "0"), new List<int>(), new List<MemberRecord>(Page));
         var plain = condition.References.Concat(campaign.Excluded.SelectMany(one => one.When.References)).All(IsPlain);
-        await store.ReadAsync(cancel, new Query(ReadPeople.With(path, end), row => people.Add(row.Int(0))));
-        people.Sort();
-        foreach (var some in people.Chunk(Page))
+        await foreach (var page in scopes.MembersAsync(path, launch.On, plain, cancel))
         {
-            page.Clear();
-            await store.ReadAsync(cancel, new Query((plain ? ReadStates : ReadMembers).With(some[0], some[^1], launch.On, path, end), row =>
-            {
-                // of some nothing is known on that day
-                if (row.TextOrNull(plain ? 2 : 1) is { } known) page.Add(plain ? new MemberRecord(row.Person(0), row.Text(1), null, "", "", known, row.Organisation(3)) : MemberJson.Read(known));
-            }));
             foreach (var member in page)
             {
                 var values = new GivenValues(new SubjectValues(SubjectValues.Of(member), register, launch.On) { Marks = member.Marks }, launch.Given);

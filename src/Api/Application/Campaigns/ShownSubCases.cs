@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Campaigns;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What the list behind a number of a board is called.</summary>
-internal static class ShownSubCases
+public static class ShownSubCases
 {
     /// <param name="show">as <see cref="SubCaseFilter.Show"/></param>
     public static string NameOf(string show, BoardView board, Language language)

@@ -1,8 +1,7 @@
 using System.Text.Json;
-using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Campaigns;
@@ -13,7 +12,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Campaigns;
 
 /// <summary>What stands beside a unit's own sub-cases: the register as it is today, and what their rows say of them; never a case's state.</summary>
-internal sealed class UnitTableQueries(IStore store, ReferenceDataCache registers)
+public sealed class UnitTableQueries(ScopeStore scopes, PersonStore persons, ReferenceDataCache registers)
 {
     /// <param name="path">of the unit: "/1/12/"</param>
     /// <returns>for each row the words of each column</returns>
@@ -21,7 +20,7 @@ internal sealed class UnitTableQueries(IStore store, ReferenceDataCache register
     {
         if (drawn.Table is not { Columns: { IsEmpty: false } columns } || rows.Count == 0) return [.. rows.Select(_ => Array.Empty<string>())];
         var register = registers.Current;
-        var facts = columns.Any(column => column.IsOfRegister) ? await OrganisationSnapshot.ReadAsync(store, context.Today, cancel, path) : null;
+        var facts = columns.Any(column => column.IsOfRegister) ? await scopes.OrganisationsAsync( context.Today, cancel, path) : null;
         var opened = drawn.Opens.Select(opens => register.Definitions.Latest(opens.Procedure)).ToArray();
         Value[][] values = [.. rows.Select(row =>
         {
@@ -31,15 +30,9 @@ internal sealed class UnitTableQueries(IStore store, ReferenceDataCache register
         bool IsMember(int row, UnitColumn column) => column.Typed.Split('.', 2) is [var step, var field] && opened.ElementAtOrDefault(ScopeKey.Of(rows[row].Row).Opens)?.Nodes.GetValueOrDefault(step) is HumanStep human && human.Field(field)?.Type == FieldType.Member;
 
         PersonId[] people = [.. values.Index().SelectMany(row => row.Item.Zip(columns).Where(cell => IsMember(row.Index, cell.Second)).Select(cell => cell.First.Whole).OfType<int>()).Distinct().Select(id => new PersonId(id))];
-        var names = people.Length == 0 ? [] : await NamesAsync(people, cancel);
+        var names = people.Length == 0 ? [] : await persons.NamesAsync(people, cancel);
         return [.. values.Index().Select(row => row.Item.Zip(columns, (value, column) => IsMember(row.Index, column) ? value.Whole is { } id ? names.GetValueOrDefault(new(id), "") : "" : Words(value, context)).ToArray())];
     }
 
     private static string Words(Value value, ViewContext context) => value.YesNo switch { true => context.Say("Có", "Yes"), false => "", null => value.Print() };
-
-    private async Task<Dictionary<PersonId, string>> NamesAsync(PersonId[] people, CancellationToken cancel)
-    {
-        await using var db = store.Open();
-        return await db.Persons.Where(person => people.Contains(person.Id)).ToDictionaryAsync(person => person.Id, person => person.Name, cancel);
-    }
 }

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
@@ -103,7 +102,7 @@ public sealed class CaseCommands(CaseRunner runner, CaseDryRun looks, CaseStore 
     {
         RunResult.Done done => new ActResult(done.Answer, null, done.Case.Id),
         RunResult.Refused refused => new ActResult(null, refused.Refusal, null, refused.Other, refused.Known),
-        _ => ActResult.No(Problems.NotFound),
+        _ => ActResult.No(Refusals.NotFound),
     };
 
     private static (Subject? Subject, Refusal? Wrong) SubjectOf(string kind, SubjectRequest? request, OrganisationId organisation)

@@ -1,11 +1,10 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Cases;
 

@@ -2,11 +2,11 @@ using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.WorkItems;
-using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -117,4 +117,7 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
         "withdrawn" => CaseStatus.Withdrawn,
         _ => null,
     };
+
+    /// <summary>Whether the hashes of the case's entries still form a chain; null when the viewer may not see the case.</summary>
+    public async Task<bool?> IsChainWholeAsync(Viewer viewer, CaseId id) => (await cases.VerifyChainAsync(viewer.ForReads(), id))?.Whole;
 }

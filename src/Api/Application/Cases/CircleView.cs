@@ -1,4 +1,4 @@
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Cases;
 

@@ -1,6 +1,5 @@
 using Procedures.Definitions;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Api.Application.Cases;
 

@@ -1,5 +1,4 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
@@ -46,7 +45,7 @@ public sealed class JointRepairs(RestrictedFaultStore faults, CaseStore cases, C
     public async Task<Refusal?> DoAsync(Viewer administrator, string mark)
     {
         if (!administrator.Administrator) return Refusal.NotAllowed;
-        if (await faults.AskedAsync(mark) is not { } asked) return Problems.NotFound;
+        if (await faults.AskedAsync(mark) is not { } asked) return Refusals.NotFound;
         if (asked.By.Person == administrator.Person) return SamePerson;
         var repair = new Repair(asked.Token, asked.Act, asked.To, $"{asked.Reason} (cùng người quản trị {administrator.Name})") { By = asked.By with { Administrator = true } };
         var result = await runner.HandleAsync(asked.Case, repair);

@@ -5,7 +5,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Cases;
 
 /// <summary>Finds a person whom a request names by number or by sign-in name.</summary>
-internal static class People
+public static class People
 {
     public static readonly Refusal Unknown = Refusal.At("to", "unknown-person", new("Không có người dùng này.", "There is no such user."));
 

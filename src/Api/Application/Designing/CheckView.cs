@@ -1,4 +1,3 @@
-using Procedures.Checks;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Designing;

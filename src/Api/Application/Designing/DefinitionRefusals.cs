@@ -1,13 +1,11 @@
 using System.Collections.Immutable;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Definitions;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Designing;
 
-/// <summary>What Elsa Studio shows of a "no": status 400 with sentences under "errors". Every other status it answers with an error bar that says nothing.</summary>
-internal static class DefinitionRefusals
+/// <summary>Why a drawing is not taken, published or deleted.</summary>
+public static class DefinitionRefusals
 {
     public static readonly Refusal NotJson = new("not-json", "Tệp không phải JSON hợp lệ, hoặc không phải một bản vẽ quy trình.", "The file is not valid JSON, or no drawing of a procedure.");
     public static readonly Refusal NoLetters = new(NotJson.Code, "Tệp trống, hoặc chữ trong tệp không ở dạng UTF-8. Đề nghị lưu lại tệp dạng UTF-8.", "The file is empty, or its letters are not UTF-8. Save it as UTF-8.");
@@ -41,12 +39,4 @@ internal static class DefinitionRefusals
         Errors = ImmutableSortedDictionary.CreateRange(problems.GroupBy(problem => problem.Node is null ? problem.Path : $"{problem.Node}.{problem.Path}")
             .Select(group => KeyValuePair.Create(group.Key, ImmutableArray.CreateRange(group.Select(problem => problem.Sentence))))),
     };
-
-    public static ProblemHttpResult Answer(Refusal refusal, HttpContext http)
-    {
-        var language = http.Language();
-        var errors = refusal.Errors.IsEmpty ? new Dictionary<string, string[]> { [refusal.Code] = [refusal.Sentence.In(language)] } : refusal.Errors.ToDictionary(pair => pair.Key, pair => pair.Value.Select(text => text.In(language)).ToArray());
-        return TypedResults.Problem(detail: refusal.Sentence.In(language), title: refusal.Sentence.In(language), statusCode: StatusCodes.Status400BadRequest, type: $"urn:procedures:{refusal.Code}",
-            extensions: new Dictionary<string, object?> { ["code"] = refusal.Code, ["errors"] = errors });
-    }
 }

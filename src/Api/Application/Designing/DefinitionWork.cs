@@ -9,10 +9,10 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>A version with its drawing.</summary>
-internal sealed record StoredDefinition(DefinitionVersion Version, string Json);
+public sealed record StoredDefinition(DefinitionVersion Version, string Json);
 
 /// <summary>What came of an act on a definition: the version it left, or a refusal.</summary>
-internal sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal, bool Already = false)
+public sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refusal, bool Already = false)
 {
     public static implicit operator DefinitionResult(Refusal refusal) => new(null, refusal);
 }
@@ -21,7 +21,7 @@ internal sealed record DefinitionResult(StoredDefinition? Stored, Refusal? Refus
 /// Saves, publishes, retracts and deletes drawings. Studio sends a write again when an answer was lost, so that every act finds out whether it has been done already;
 /// nobody saves over what he has not seen.
 /// </summary>
-internal sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDataCache register, Retiring retiring)
+public sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceDataCache register, Retiring retiring)
 {
     /// <summary>The version an editor asks for by Elsa's words: Latest, Published, Draft, LatestOrPublished or a number.</summary>
     public async Task<StoredDefinition?> FindAsync(string procedure, VersionOptions options, CancellationToken cancel = default) =>
@@ -157,7 +157,7 @@ internal sealed class DefinitionWork(DefinitionVersionStore versions, ReferenceD
 }
 
 /// <summary>Which versions a request of Elsa's API means.</summary>
-internal readonly record struct VersionOptions(string Word)
+public readonly record struct VersionOptions(string Word)
 {
     public static readonly VersionOptions Latest = new("Latest");
 

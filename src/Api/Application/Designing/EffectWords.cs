@@ -98,6 +98,6 @@ internal static class EffectWords
     }
 }
 
-internal sealed record EffectView(string Kind, Text Label, ImmutableArray<EffectValueView> Values);
+public sealed record EffectView(string Kind, Text Label, ImmutableArray<EffectValueView> Values);
 
-internal sealed record EffectValueView(string Name, string Type, Text Label, bool Required);
+public sealed record EffectValueView(string Name, string Type, Text Label, bool Required);

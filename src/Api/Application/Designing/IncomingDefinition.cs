@@ -3,8 +3,6 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Host.Elsa;
-using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -16,7 +14,7 @@ namespace Procedures.Api.Application.Designing;
 /// A drawing as an editor or a file sends it. What we do not know is kept as it came; what only the answer of the server carries is taken off, and steps that were
 /// shown as placeholders become themselves again.
 /// </summary>
-internal sealed class IncomingDefinition
+public sealed class IncomingDefinition
 {
     public const int MostBytes = 20 * 1024 * 1024;
     public const int MostSteps = 1000;
@@ -77,7 +75,7 @@ internal sealed class IncomingDefinition
             return false;
         }
         if (imported && !IsElsa3(document)) refusal = DefinitionRefusals.UnknownFormat;
-        else if (document["root"] is not JsonObject root || Text(root["type"]) is not Descriptors.Flowchart) refusal = DefinitionRefusals.NotAFlowchart;
+        else if (document["root"] is not JsonObject root || Text(root["type"]) is not ElsaFormat.Flowchart) refusal = DefinitionRefusals.NotAFlowchart;
         else if (MemberActs.Tidy(Text(document["name"])) is not { Length: > 0 and <= LongestName } name) refusal = DefinitionRefusals.NameMissing;
         else if (Activities(root).Count() is > MostSteps and var steps) refusal = DefinitionRefusals.TooManySteps(steps, MostSteps);
         else if (imported && Scripts(root).Take(5).ToArray() is { Length: > 0 } scripts) refusal = DefinitionRefusals.Scripts(scripts);
@@ -97,15 +95,15 @@ internal sealed class IncomingDefinition
     {
         foreach (var name in OfTheAnswer) Json.Remove(name);
         (Json["id"], Json["definitionId"], Json["name"], Json["version"], Json["isLatest"], Json["isPublished"]) = (versionId, definitionId, Name, version, true, false);
-        Json["toolVersion"] ??= DefinitionAnswers.ToolVersion;
+        Json["toolVersion"] ??= ElsaFormat.ToolVersion;
         var root = (JsonObject)Json["root"]!;
         if (Text(root["id"]) is not { Length: > 0 }) root["id"] = "root";
         Placeholders.Restore(root);
         foreach (var list in new[] { "activities", "connections" }) root[list] ??= new JsonArray();
         NodeIds.Put(root);
         foreach (var activity in Activities(root)) AsDrawn(activity);
-        Placing.Put(root, () => WorkflowDocument.Parse(DefinitionAnswers.Compact(Json)).ToDefinition());
-        return DefinitionAnswers.Compact(Json);
+        Placing.Put(root, () => WorkflowDocument.Parse(ElsaFormat.Compact(Json)).ToDefinition());
+        return ElsaFormat.Compact(Json);
     }
 
     /// <summary>What an import changed or what will run differently here.</summary>
@@ -212,7 +210,7 @@ internal sealed class IncomingDefinition
 }
 
 /// <summary>Elsa's names of places in a drawing: "Workflow1:root:step". The instance APIs are keyed by them.</summary>
-internal static class NodeIds
+public static class NodeIds
 {
     public static string Root(JsonObject root) => $"Workflow1:{IncomingDefinition.Text(root["id"])}";
 
@@ -227,20 +225,20 @@ internal static class NodeIds
 }
 
 /// <summary>Steps of a kind that Studio cannot draw are shown as Elsa.NotFoundActivity and restored on saving: an unknown type leaves its whole canvas empty.</summary>
-internal static class Placeholders
+public static class Placeholders
 {
     public static void Put(JsonObject root)
     {
         if (root["activities"] is not JsonArray activities) return;
         for (var i = 0; i < activities.Count; i++)
         {
-            if (activities[i] is not JsonObject activity || IncomingDefinition.Text(activity["type"]) is not { } type || StepKinds.Of(type) is not null || type is Descriptors.NotFound or Descriptors.Flowchart) continue;
+            if (activities[i] is not JsonObject activity || IncomingDefinition.Text(activity["type"]) is not { } type || StepKinds.Of(type) is not null || type is ElsaFormat.NotFound or ElsaFormat.Flowchart) continue;
             var metadata = activity["metadata"]?.DeepClone() as JsonObject ?? [];
             metadata["displayText"] = $"Không tìm thấy: {type}";
             activities[i] = new JsonObject
             {
-                ["id"] = activity["id"]?.DeepClone(), ["nodeId"] = activity["nodeId"]?.DeepClone(), ["name"] = activity["name"]?.DeepClone(), ["type"] = Descriptors.NotFound, ["version"] = 1,
-                ["missingTypeName"] = type, ["missingTypeVersion"] = activity["version"]?.DeepClone() ?? 1, ["originalActivityJson"] = DefinitionAnswers.Compact(activity), ["metadata"] = metadata, ["customProperties"] = new JsonObject(),
+                ["id"] = activity["id"]?.DeepClone(), ["nodeId"] = activity["nodeId"]?.DeepClone(), ["name"] = activity["name"]?.DeepClone(), ["type"] = ElsaFormat.NotFound, ["version"] = 1,
+                ["missingTypeName"] = type, ["missingTypeVersion"] = activity["version"]?.DeepClone() ?? 1, ["originalActivityJson"] = ElsaFormat.Compact(activity), ["metadata"] = metadata, ["customProperties"] = new JsonObject(),
             };
         }
     }
@@ -250,7 +248,7 @@ internal static class Placeholders
         if (root["activities"] is not JsonArray activities) return;
         for (var i = 0; i < activities.Count; i++)
         {
-            if (activities[i] is not JsonObject placeholder || IncomingDefinition.Text(placeholder["type"]) is not Descriptors.NotFound || Original(placeholder) is not { } original) continue;
+            if (activities[i] is not JsonObject placeholder || IncomingDefinition.Text(placeholder["type"]) is not ElsaFormat.NotFound || Original(placeholder) is not { } original) continue;
             // it may have been moved on the canvas
             if ((placeholder["metadata"] as JsonObject)?["designer"] is { } place)
             {

@@ -5,10 +5,10 @@ using Procedures.Api.Storage.Rules;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>A drawing from which a new procedure may begin.</summary>
-internal sealed record PatternView(string Id, JsonElement Definition);
+public sealed record PatternView(string Id, JsonElement Definition);
 
 /// <summary>The patterns that come with the program: <c>workflows/patterns</c>, each a procedure that works as it is drawn.</summary>
-internal sealed class Patterns(ShippedFiles files)
+public sealed class Patterns(ShippedFiles files)
 {
     private readonly Lazy<ImmutableArray<PatternView>> all = new(() =>
     [

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Procedures.Api.Host.Elsa;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;
@@ -8,7 +7,7 @@ namespace Procedures.Api.Application.Designing;
 /// Studio knows the ports of a kind, not those of one step, unless a list of names stands in an input of its hint "dynamic-outcomes". Where outcomes are drawn, our answers
 /// carry that list beside them, and a step from Studio's palette begins with it; it belongs to no drawing and is taken off when one comes in.
 /// </summary>
-internal static class PortLists
+public static class PortLists
 {
     public const string Name = "Ports";
     private const string Property = "ports";
@@ -29,7 +28,7 @@ internal static class PortLists
     {
         string[] drawn = [.. (outcomes ?? []).OfType<JsonObject>().Select(outcome => IncomingDefinition.Text(outcome["id"])).OfType<string>()];
         var ports = new JsonArray([.. (drawn.Length > 0 ? drawn : kind.Outcomes.Select(outcome => outcome.Id)).Concat(kind.Ports.Select(port => port.Id))]);
-        return new() { ["typeName"] = "Object", ["expression"] = new JsonObject { ["type"] = "Object", ["value"] = DefinitionAnswers.Compact(ports) } };
+        return new() { ["typeName"] = "Object", ["expression"] = new JsonObject { ["type"] = "Object", ["value"] = ElsaFormat.Compact(ports) } };
     }
 
     public static JsonObject Descriptor() => new()

@@ -10,30 +10,29 @@ using Procedures.Organisations;
 using Procedures.Publishing;
 using Procedures.Rules;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;
 
-internal sealed record ChangeView(string? Node, TextView Text);
+public sealed record ChangeView(string? Node, TextView Text);
 
-internal sealed record GroupStepView(string? Id, string Name);
+public sealed record GroupStepView(string? Id, string Name);
 
 /// <param name="BecomeOverdue">how many have a deadline that the new version puts before today</param>
 /// <param name="Vanished">the step is not in the new version: it needs another in its place</param>
-internal sealed record GroupView(string Version, int VersionNumber, GroupStepView Step, int Count, int BecomeOverdue, bool Vanished);
+public sealed record GroupView(string Version, int VersionNumber, GroupStepView Step, int Count, int BecomeOverdue, bool Vanished);
 
 /// <param name="Running">all open cases that the viewer may know of and that are on another version</param>
-internal sealed record PreviewView(IReadOnlyList<ChangeView> Changes, IReadOnlyList<CheckView> Problems, IReadOnlyList<GroupView> Cases, int Running);
+public sealed record PreviewView(IReadOnlyList<ChangeView> Changes, IReadOnlyList<CheckView> Problems, IReadOnlyList<GroupView> Cases, int Running);
 
 /// <param name="Total">how many cases were to move; those that the viewer may know of</param>
 /// <param name="UndoUntil">what ends the time for undoing it: the first act in one of its cases; null when it cannot be undone (any more)</param>
-internal sealed record PublicationView(string Version, int VersionNumber, string? Previous, int Total, int Moved, IReadOnlyList<StayedCase> Failed, string? UndoUntil, bool Undone);
+public sealed record PublicationView(string Version, int VersionNumber, string? Previous, int Total, int Moved, IReadOnlyList<StayedCase> Failed, string? UndoUntil, bool Undone);
 
 /// <summary>
 /// Publishes a draft: says in words what changes and which running cases would be overdue, moves the groups that were chosen in blocks, and takes all of it back while
 /// nobody has acted. What it was asked is stored with the version, so that a move that was cut short goes on when the same request comes again.
 /// </summary>
-internal sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore versions, PublicationStore publications, ReferenceDataCache register, CaseRunner runner, CaseDryRun looks, CaseClock clock, CaseMarks marks)
+public sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore versions, PublicationStore publications, ReferenceDataCache register, CaseRunner runner, CaseDryRun looks, CaseClock clock, CaseMarks marks)
 {
     private const int Block = 200;
     private const int AtOnce = 8;
@@ -247,4 +246,4 @@ internal sealed class PublishingWork(DefinitionWork work, DefinitionVersionStore
 
 /// <param name="Version">the version that is in force again</param>
 /// <param name="Draft">the drawing that was published, as a draft again</param>
-internal sealed record UndoneView(string Version, string? Draft, int Moved, IReadOnlyList<StayedCase> Failed);
+public sealed record UndoneView(string Version, string? Draft, int Moved, IReadOnlyList<StayedCase> Failed);

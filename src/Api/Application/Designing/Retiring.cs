@@ -9,7 +9,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Designing;
 
 /// <summary>Stops using a procedure, and takes it back into use; both stand in the protocol. Cases that run go on either way.</summary>
-internal sealed class Retiring(IStore store, DefinitionVersionStore versions, ReferenceDataCache register, CaseClock clock)
+public sealed class Retiring(IDatabase database, DefinitionVersionStore versions, ReferenceDataCache register, CaseClock clock)
 {
     private const int Longest = 500;
     public static readonly Refusal NotInUse = new("not-in-use", "Quy trình này không đang dùng.", "This procedure is not in use.");
@@ -39,13 +39,13 @@ internal sealed class Retiring(IStore store, DefinitionVersionStore versions, Re
     /// <summary>False: somebody else has done it by now.</summary>
     private async Task<bool> MoveAsync(DefinitionVersion version, bool inForce, ActingUser by, string act, string? reason)
     {
-        var moved = await store.RunAsync(async session =>
+        var moved = await database.RunAsync(async session =>
         {
             var number = await AuditLog.NextAsync(session);
             var stands = false;
             await session.ReadAsync(DefinitionVersionStore.InForce(version.Id, found => stands = found));
             if (stands == inForce) return false;
-            await session.CommitAsync([DefinitionVersionStore.Setting(version.Id, inForce), AuditLog.Adding(number, clock.Now, by.Person, by.Name, act, new(Other: version.Name, Reason: reason)), DefinitionStore.MoveVersion.With()]);
+            await session.CommitAsync([DefinitionVersionStore.Setting(version.Id, inForce), AuditLog.Adding(number, clock.Now, by.Person, by.Name, act, new(Other: version.Name, Reason: reason)), ReferenceDataCache.Invalidating()]);
             return true;
         }, alone: true);
         await register.RefreshAsync();

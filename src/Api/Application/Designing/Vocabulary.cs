@@ -13,18 +13,18 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.Designing;
 
-internal sealed record WordView(string Id, Text Label);
+public sealed record WordView(string Id, Text Label);
 
-internal sealed record RecordKindView(string Id, Text Label, ImmutableArray<EffectValueView> Values);
+public sealed record RecordKindView(string Id, Text Label, ImmutableArray<EffectValueView> Values);
 
 /// <param name="Kind">fraction, count, duration, flag, list, date, extension, ladder, cap, grades, bands, gates or criteria</param>
-internal sealed record RuleView(string Id, Text Label, string Kind, ImmutableArray<RuleValueView> Values);
+public sealed record RuleView(string Id, Text Label, string Kind, ImmutableArray<RuleValueView> Values);
 
 /// <param name="Short">what it holds in a few words: "60 ngày làm việc"; null when its sentence is all there is</param>
-internal sealed record RuleValueView(Text Words, Text? Short, DateOnly From, DateOnly? To, string State, string? Basis, string Scope);
+public sealed record RuleValueView(Text Words, Text? Short, DateOnly From, DateOnly? To, string State, string? Basis, string Scope);
 
 /// <summary>Everything that a designer may choose from: posts, places, classes, rule values with their source, effects, paths. The designer keeps it under its ETag.</summary>
-internal sealed record Vocabulary(
+public sealed record Vocabulary(
     ImmutableArray<WordView> Roles, ImmutableArray<WordView> Places, ImmutableArray<WordView> Bodies, ImmutableArray<WordView> Classes, ImmutableArray<WordView> Matters, ImmutableArray<WordView> Published, ImmutableArray<RuleView> Rules,
     ImmutableArray<EffectView> Effects, ImmutableArray<RecordKindView> Records, ImmutableArray<SystemPath> Paths, ImmutableArray<WordView> FieldTypes, ImmutableArray<WordView> Operators, ImmutableArray<WordView> Templates, DateOnly Today)
 {

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Application.Exports;
 

@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
@@ -27,10 +26,10 @@ public sealed partial class TakenLists
     public static readonly Refusal TooManyLines = new("too-many-lines", "Danh sách dài hơn một trang tính Excel (1.048.576 dòng). Đề nghị lọc bớt rồi tải lại.", "The list is longer than a sheet of Excel (1,048,576 lines). Narrow it and take it again.");
 
     private readonly Dictionary<string, ITakenList> lists;
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly CaseClock clock;
 
-    internal TakenLists(IEnumerable<ITakenList> lists, IStore store, CaseClock clock) => (this.lists, this.store, this.clock) = (lists.ToDictionary(list => list.Id), store, clock);
+    public TakenLists(IEnumerable<ITakenList> lists, IDatabase database, CaseClock clock) => (this.lists, this.database, this.clock) = (lists.ToDictionary(list => list.Id), database, clock);
 
     public IEnumerable<ITakenList> All => lists.Values;
 
@@ -44,7 +43,7 @@ public sealed partial class TakenLists
     /// <returns>the name of the file, or why there is none</returns>
     public async Task<(string? Name, Refusal? Refusal)> WriteAsync(Viewer viewer, string id, ListFilter filter, string? purpose, Language language, Stream to, CancellationToken cancel = default)
     {
-        if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } taken) return (null, Problems.NotFound);
+        if (Find(id) is not { } list || await OpenAsync(list, viewer, filter, language, cancel) is not { } taken) return (null, Refusals.NotFound);
         purpose = string.IsNullOrWhiteSpace(purpose) ? null : purpose.Trim();
         if (purpose?.Length > LongestPurpose) return (null, PurposeTooLong);
         var (now, lines, tongue) = (clock.Now, 0, taken.IsReadAgain ? Language.Vietnamese : language);
@@ -57,7 +56,7 @@ public sealed partial class TakenLists
                 sheet.Row(row);
             }
         var words = string.Join("; ", Words(taken, Language.Vietnamese).Prepend(taken.Title?.Vi).OfType<string>().Append(string.Create(CultureInfo.InvariantCulture, $"{lines} {list.Lines.Vi}")));
-        await store.RunAsync(async session =>
+        await database.RunAsync(async session =>
         {
             var number = await AuditLog.NextAsync(session);
             await session.CommitAsync([AuditLog.Adding(number, now, viewer.Person, viewer.Name, Act, new(Other: list.Name.Vi, Reason: purpose, Detail: words, People: taken.IsOfPeople ? lines : null))]);

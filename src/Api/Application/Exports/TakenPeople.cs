@@ -1,6 +1,5 @@
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Rules;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Exports;
 
@@ -9,22 +8,14 @@ namespace Procedures.Api.Application.Exports;
 public sealed record TakenInADay(PersonId Person, string Name, DateOnly Day, int People, int Lists);
 
 /// <summary>Sums up how many people the lists name that somebody takes in a day: administrators are told of more than <see cref="Many"/>.</summary>
-public sealed class TakenPeople
+public sealed class TakenPeople(ExportLogStore exports, ReferenceDataCache register)
 {
     public const int Many = 20_000;
-
-    private static readonly Statement Since = new("select acted_by, acted_by_name, at, people from administration_acts where people is not null and at >= $1 order by at", Long);
-
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-
-    internal TakenPeople(IStore store, ReferenceDataCache register) => (this.store, this.register) = (store, register);
 
     /// <summary>Who took too many, the latest day first.</summary>
     public async Task<IReadOnlyList<TakenInADay>> ManySinceAsync(DateOnly since, CancellationToken cancel = default)
     {
-        var taken = new List<TakenInADay>();
-        await store.ReadAsync(cancel, new Query(Since.With(Instant.StartOf(since)), row => taken.Add(new(row.PersonOrNull(0) ?? default, row.Text(1), row.Instant(2).Day, row.Int(3), 1))));
+        var taken = (await exports.SinceAsync(since, cancel)).Select(export => new TakenInADay(export.By, export.ByName, export.Day, export.People, 1));
         return [.. taken.GroupBy(one => (one.Person, one.Day)).Select(day => day.Last() with { People = day.Sum(one => one.People), Lists = day.Count() }).Where(day => day.People > Many).OrderByDescending(day => day.Day).ThenBy(day => day.Name, StringComparer.Ordinal)];
     }
 

@@ -4,7 +4,6 @@ using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Figures;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures;
 
@@ -12,13 +11,13 @@ namespace Procedures.Api.Application.Figures;
 /// <param name="Register">what the register says of every organisation</param>
 /// <param name="AdmittedByMonth">in the months of the period that have come, in their order</param>
 /// <param name="AdmittedByMonthBefore">in all months of the year before; none where the register knows nothing of them</param>
-internal sealed record UnitFigures(RegisterFigures Register, KnownFigures Known, KnownFigures Before, ImmutableArray<FigureEntry> Entries, int[] AdmittedByMonth, int[] AdmittedByMonthBefore, FigureLock? Lock)
+public sealed record UnitFigures(RegisterFigures Register, KnownFigures Known, KnownFigures Before, ImmutableArray<FigureEntry> Entries, int[] AdmittedByMonth, int[] AdmittedByMonthBefore, FigureLock? Lock)
 {
     public ImmutableArray<FigureLine> Lines(IEnumerable<Figure> figures) => Known.Lines(figures, Before, Entries);
 }
 
 /// <summary>The figures of an organisation and all below it, without asking who looks: the register in memory, what cases and records add to it, what was written down and what was locked.</summary>
-internal sealed class BoardFigures(MemberBookCache members, FigureStore reads, FigureCaseStore cases, FigureEntries entries, FigureLockStore locks, ReferenceDataCache register, CaseClock clock)
+public sealed class BoardFigures(MemberBookCache members, FigureStore reads, FigureCaseStore cases, FigureEntries entries, FigureLockStore locks, ReferenceDataCache register, CaseClock clock)
 {
     private const string LeastOfficials = "cell.min-official";
 

@@ -8,10 +8,8 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Figures;
 
 /// <summary>The cases behind a number of the board, the earliest day first.</summary>
-internal sealed class FigureCaseLists(FigureCaseStore cases, IStore store)
+public sealed class FigureCaseLists(FigureCaseStore cases)
 {
-    private static readonly ManyStatement ReadNames = new("select id, number, subject_name from cases where id in ($keys)", Column.Case);
-
     /// <param name="view">of which it is, without its lines</param>
     /// <returns>null where nobody knows of that period</returns>
     public async Task<FigureListView?> OfAsync(FigureListView view, OrganisationId unit, FigurePeriod period, string? cursor, int size, ViewContext context, CancellationToken cancel)
@@ -24,7 +22,7 @@ internal sealed class FigureCaseLists(FigureCaseStore cases, IStore store)
         if (Cursor.Read(cursor, 3) is [var day, var organisation, var id] && int.TryParse(day, CultureInfo.InvariantCulture, out var on) && int.TryParse(organisation, CultureInfo.InvariantCulture, out var at) && Guid.TryParse(id, out var last))
             rows = rows.SkipWhile(row => KeyOf(row).CompareTo((on, at, last)) <= 0);
         var page = rows.Take(size + 1).ToArray();
-        var names = await NamesAsync(page.Select(row => row.Case).OfType<CaseId>(), cancel);
+        var names = await cases.NamesAsync(page.Select(row => row.Case).OfType<CaseId>(), cancel);
         return view with
         {
             Head = HeadOf(view.Figure, context), Count = counted, Missing = hasMissing ? all.Count - counted : null, Sum = ofParts ? context.Say(FigureCaseStore.NumberOf(view.Figure, all).Words) : null,
@@ -50,12 +48,4 @@ internal sealed class FigureCaseLists(FigureCaseStore cases, IStore store)
     private static FigureHeadView HeadOf(string figure, ViewContext context) => new(
         figure == Figure.Informed ? context.Say("Văn bản", "Text") : context.Say("Hồ sơ", "Case"), context.Say("Tổ chức", "Organisation"), figure == Figure.Informed ? context.Say("Đã được quán triệt", "Told") : context.Say("Số", "Number"),
         figure switch { Figure.Proposals => context.Say("Ngày kiến nghị", "Raised on"), Figure.Congresses => context.Say("Hoàn thành", "Done on"), _ => context.Say("Hạn", "Due") });
-
-    private async Task<Dictionary<CaseId, (string Number, string Name)>> NamesAsync(IEnumerable<CaseId> ids, CancellationToken cancel)
-    {
-        var names = new Dictionary<CaseId, (string, string)>();
-        Query[] queries = [.. ReadNames.Of(ids, row => names[row.Case(0)] = (row.Text(1), row.Text(2)))];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
-        return names;
-    }
 }

@@ -6,12 +6,11 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Register;
 using Procedures.Figures;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Figures;
 
 /// <summary>What a number of the board counts, one by one: people, organisations, villages or cases of a unit that the viewer sees.</summary>
-internal sealed class FigureLists(BoardFigures board, FigureStore reads, FigureCaseLists cases, FigureLockStore locks, MemberStore members, Views views)
+public sealed class FigureLists(BoardFigures board, FigureStore reads, FigureCaseLists cases, FigureLockStore locks, MemberStore members, Views views)
 {
     public const int Size = 50;
 

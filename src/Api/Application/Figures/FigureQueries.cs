@@ -18,7 +18,7 @@ namespace Procedures.Api.Application.Figures;
 public sealed record FigureQuery(int? Unit = null, string? Period = null, string? By = null);
 
 /// <summary>The board for one viewer: an organisation within his reach, and nothing that he could not count himself in the lists that he may open.</summary>
-internal sealed class FigureQueries(BoardFigures board, FigureEntries entries, FigureLockStore locks, Views views)
+public sealed class FigureQueries(BoardFigures board, FigureEntries entries, FigureLockStore locks, MemberBookCache members, Views views)
 {
     private const string SmallGroup = "stats.small-group";
 
@@ -130,5 +130,12 @@ internal sealed class FigureQueries(BoardFigures board, FigureEntries entries, F
             months.Add(new(end < period.Last ? end : period.Last, start <= today ? sum : null, month < found.AdmittedByMonthBefore.Length ? before : null));
         }
         return [.. months];
+    }
+
+    /// <summary>Whether the register is in memory within this time. A host that has just begun reads everybody once; that goes on afterwards.</summary>
+    public async Task<bool> IsReadyWithinAsync(TimeSpan patience, CancellationToken cancel)
+    {
+        var reading = members.CurrentAsync(CancellationToken.None);
+        return await Task.WhenAny(reading, Task.Delay(patience, cancel)) == reading;
     }
 }

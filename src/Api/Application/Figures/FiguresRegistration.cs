@@ -1,9 +1,7 @@
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Storage.Campaigns;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Figures;
-using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
+using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Application.Figures.Locks;
+using Procedures.Api.Application.Figures.Statistics;
 
 namespace Procedures.Api.Application.Figures;
 
@@ -12,10 +10,7 @@ internal static class FiguresRegistration
     /// <summary>The board and the leader's first page. Needs the storage, the cases, the campaigns and the digests.</summary>
     public static IServiceCollection AddFigures(this IServiceCollection services)
     {
-        services.AddSingleton(it => new MemberBookCache(it.GetRequiredService<IStore>()));
-        services.AddSingleton<FigureStore>();
-        services.AddSingleton(it => new FigureCaseStore(it.GetRequiredService<IStore>(), new CampaignStore(it.GetRequiredService<IStore>()), it.GetRequiredService<FigureStore>(), it.GetRequiredService<ReferenceDataCache>()));
-        services.AddSingleton(it => new FigureEntries(it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>()));
+        services.AddSingleton<FigureEntries>();
         services.AddSingleton<BoardFigures>();
         services.AddSingleton<FigureQueries>();
         services.AddSingleton<FigureCaseLists>();
@@ -23,6 +18,9 @@ internal static class FiguresRegistration
         services.AddSingleton<HomeQueries>();
         services.AddSingleton<ITakenList, TakenFigures>();
         services.AddSingleton<ITakenList, TakenFigureList>();
+        services.AddSingleton<FormReports>().AddSingleton<FormQueries>().AddSingleton<FormFiles>().AddSingleton<HalfYearPapers>();
+        services.AddSingleton<LockCommands>().AddSingleton<DueLocks>();
+        services.AddSingleton<StepStatistics>().AddSingleton<DisciplineFigures>().AddSingleton<ITakenList, StepTimeList>();
         return services;
     }
 }

@@ -5,8 +5,8 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Figures;
-using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
 using Procedures.Figures;
 using Procedures.Organisations;
@@ -38,7 +38,7 @@ public sealed record HomeView(OrganisationReference Unit, DateTimeOffset At, IRe
 }
 
 /// <summary>Puts the first page of a leader together. Of need-to-know cases he has what is his own work, and nothing else.</summary>
-internal sealed class HomeQueries(InboxQueries inbox, CampaignQueries campaigns, FigureStore reads, MemberBookCache members, FigureEntries entries, Views views)
+public sealed class HomeQueries(InboxQueries inbox, CampaignQueries campaigns, FigureStore reads, MemberBookCache members, FigureEntries entries, Views views)
 {
     /// <summary>Nobody waits longer for one figure.</summary>
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
@@ -142,7 +142,7 @@ internal sealed class HomeQueries(InboxQueries inbox, CampaignQueries campaigns,
     /// <summary>The campaign that runs; of several the latest.</summary>
     private async Task<HomeFigure?> CampaignAsync(Viewer viewer, Language language, ViewContext context, CancellationToken cancel)
     {
-        var running = (await campaigns.ListAsync(viewer, null, language, cancel)).Items.FirstOrDefault(one => one.State == CampaignRow.Running && one.Scope > 0);
+        var running = (await campaigns.ListAsync(viewer, null, language, cancel)).Items.FirstOrDefault(one => one.State == CampaignStates.Running && one.Scope > 0);
         return running is null ? null : new("campaign", new FigureNumber(running.Done, running.Scope).Words.Vi, context.Say($"{running.Name}, {running.Share}", $"{running.Name}, {running.Share}"),
             running.Late > 0 ? context.Say($"{FigureNumber.Written(running.Late)} chậm", $"{FigureNumber.Written(running.Late)} late") : null, Addresses.With($"/campaigns/{running.Id}", ("step", running.Step)));
     }

@@ -1,9 +1,6 @@
-using Procedures.Api.OfficeFiles.Imports;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Imports;
 
@@ -15,25 +12,20 @@ internal static class ControlSums
     /// <summary>So many organisations are named; of more their number is told.</summary>
     private const int Named = 5;
 
-    private static readonly Statement Latest = new("select max(number) from imports where kind = 'organisations' and state = 'confirmed'");
-    private static readonly Statement Told = new("select organisation, line from import_rows where import = $1 and organisation is not null and line is not null and state in ('new', 'changed', 'same')", Int);
-    private static readonly Statement Counted = new("select cell, count(*) from persons where state in ('official', 'probationary') group by cell");
-
     /// <summary>Of a list of organisations that was read or written, and of members that were written; null where there is nothing to compare.</summary>
-    public static async Task<Text?> CompareAsync(IStore store, Import import, OrganisationDirectory directory, DateOnly today)
+    public static async Task<Text?> CompareAsync(ImportStore imports, Import import, OrganisationDirectory directory, DateOnly today)
     {
         if (import.State != ImportStates.Confirmed && (import.Kind != ListKind.Organisations || import.State != ImportStates.Read)) return null;
-        int? list = import.Kind == ListKind.Organisations ? import.Number : null;
-        if (list is null) await store.ReadAsync(default, new Query(Latest.With(), row => list = row.IntOrNull(0)));
+        var list = import.Kind == ListKind.Organisations ? import.Number : await imports.LastOrganisationListAsync();
         if (list is not { } number) return null;
         var (told, counted) = (new List<(OrganisationId Id, int Members)>(), new Dictionary<OrganisationId, int>());
-        await store.ReadAsync(default,
-            new Query(Told.With(number), row => { if (ImportJson.Read<ListedOrganisation>(row.Text(1)).Members is { } members) told.Add((row.Organisation(0), members)); }),
-            new Query(Counted.With(), row =>
-            {
-                if (directory.Find(row.Organisation(0)) is null) return;
-                foreach (var above in directory.AncestorsAt(row.Organisation(0), today).Prepend(row.Organisation(0))) counted[above] = counted.GetValueOrDefault(above) + row.Int(1);
-            }));
+        foreach (var (id, line) in await imports.MatchedOrganisationsAsync(number))
+            if (line.Members is { } members) told.Add((id, members));
+        foreach (var (cell, members) in await imports.MembersByCellAsync())
+        {
+            if (directory.Find(cell) is null) continue;
+            foreach (var above in directory.AncestorsAt(cell, today).Prepend(cell)) counted[above] = counted.GetValueOrDefault(above) + members;
+        }
         told.RemoveAll(one => directory.Find(one.Id) is null || !directory.IsWithin(one.Id, import.Reach, today));
         if (told.Count == 0 || counted.Count == 0) return null;
         var wrong = told.Where(one => counted.GetValueOrDefault(one.Id) != one.Members).ToArray();

@@ -2,12 +2,9 @@ using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.OfficeFiles.Imports;
-using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
@@ -23,7 +20,7 @@ namespace Procedures.Api.Application.Imports;
 /// What people do with a list: bring it, answer, choose, confirm, leave, undo. Confirming is one transaction with its entry in the protocol, all or nothing;
 /// asking for it twice gives the first answer.
 /// </summary>
-public sealed class ImportCommands
+public sealed class ImportCommands(IDatabase database, ImportStore imports, ImportReader reader, ImportService service, FileStore files, ReferenceDataCache registers, PersonNumbers numbers,  UnitPathStore paths, Rerouting rerouting, CaseClock clock)
 {
     private static readonly Refusal Empty = new("no-table", "Tệp này không có bảng dữ liệu.", "There is no table in this file.");
     private static readonly Refusal TooLarge = new("too-large", "Tệp quá lớn (trên 50 MB).", "The file is too large (over 50 MB).");
@@ -31,21 +28,6 @@ public sealed class ImportCommands
     private static readonly Refusal Gone = new("import-over", "Đợt nhập này đã kết thúc.", "This import is over.");
     private static readonly Refusal NothingToWrite = new("nothing-to-write", "Không có dòng nào để ghi vào sổ.", "There is nothing to write.");
     private static readonly Refusal OutOfDate = new("stale-version", "Bản xem trước đã thay đổi. Đề nghị xem lại trước khi ghi.", "The preview has changed. Look at it again before confirming.");
-
-    private readonly IStore store;
-    private readonly ImportStore imports;
-    private readonly ImportReader reader;
-    private readonly ImportService service;
-    private readonly FileStore files;
-    private readonly ReferenceDataCache registers;
-    private readonly PersonNumbers numbers;
-    private readonly OrganisationImports organisations;
-    private readonly UnitPathStore paths;
-    private readonly Rerouting rerouting;
-    private readonly CaseClock clock;
-
-    internal ImportCommands(IStore store, ImportStore imports, ImportReader reader, ImportService service, FileStore files, ReferenceDataCache registers, PersonNumbers numbers, OrganisationImports organisations, UnitPathStore paths, Rerouting rerouting, CaseClock clock) =>
-        (this.store, this.imports, this.reader, this.service, this.files, this.registers, this.numbers, this.organisations, this.paths, this.rerouting, this.clock) = (store, imports, reader, service, files, registers, numbers, organisations, paths, rerouting, clock);
 
     public bool May(Viewer viewer, ListKind kind) => ImportRights.ReachOf(viewer, kind, registers.Current.Directory) is not null;
 
@@ -61,7 +43,7 @@ public sealed class ImportCommands
                 var number = await imports.AddAsync(kind, file, viewer.Person, viewer.Name, reach, clock.Today);
                 service.Wake();
                 return (number, null);
-            case FileSaving.Saved { File: var empty }: await store.WriteAsync(FileStore.Dropping(empty.Id), cancel); return (0, Empty);
+            case FileSaving.Saved { File: var empty }: await database.WriteAsync(FileStore.Dropping(empty.Id), cancel); return (0, Empty);
             default: return (0, Empty);
         }
     }
@@ -76,7 +58,7 @@ public sealed class ImportCommands
     /// <param name="version">of the preview that was looked at; null: as it is now</param>
     public async Task<Refusal?> AnswerAsync(Viewer viewer, int number, IReadOnlyDictionary<string, string> answers, int? version = null)
     {
-        if (await FindAsync(viewer, number) is not { } import) return Problems.NotFound;
+        if (await FindAsync(viewer, number) is not { } import) return Refusals.NotFound;
         if (import.State == ImportStates.Reading) return StillReading;
         if (import.State is not (ImportStates.Read or ImportStates.Refused)) return Gone;
         var given = answers.Where(one => one.Value.Length is > 0 and < 100 && one.Key.Length < 300 && import.Answers.GetValueOrDefault(one.Key) != one.Value).ToArray();
@@ -93,28 +75,27 @@ public sealed class ImportCommands
     /// <param name="version">of the preview that was looked at; null: as it is now</param>
     public async Task<(Import? Import, Refusal? Refusal)> ConfirmAsync(Viewer viewer, int number, int? version = null)
     {
-        if (await FindAsync(viewer, number) is not { } import) return (null, Problems.NotFound);
+        if (await FindAsync(viewer, number) is not { } import) return (null, Refusals.NotFound);
         if (import.State == ImportStates.Reading) return (null, StillReading);
         await numbers.LoadAsync();
-        var (refusal, routes) = await store.RunAsync<(Refusal?, bool)>(async session =>
+        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(async session =>
         {
             var (act, now, directory) = await BeginAsync(session, number);
             if (now.State is ImportStates.Confirmed or ImportStates.Undone) return (null, false);
             if (now.State != ImportStates.Read) return (Gone, false);
             if (version is { } seen && seen != now.Version) return (OutOfDate, false);
             if (now.Counts.ToWrite == 0) return (NothingToWrite, false);
-            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory) : await organisations.ConfirmAsync(session, now, directory);
-            var rows = new Dictionary<string, int>();
-            await session.ReadAsync(new Query(ImportStore.CountLines.With(number), row => rows[row.Text(0)] = (int)row.Long(1)));
+            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).ConfirmAsync(session, now, act, directory) : await OrganisationImportStore.ConfirmAsync(session, now, directory, clock.Now);
+            var confirming = await ImportStore.ConfirmingAsync(session, number, act, written.Outcome);
             await session.CommitAsync(
             [
-                ImportStatements.Confirm.With(number, act, ImportJson.Write(ImportCounts.From(rows)), ImportJson.Write(written.Outcome)),
+                confirming,
                 Entry(viewer, act, "register-imported", now, ImportWords.Written(now.Kind, written.Outcome.Written, now.Counts)), .. Routes(directory, written.After),
             ]);
             return (null, written.After is not null);
         }, alone: true);
         if (refusal is not null) return (null, refusal);
-        if (import.File is { } file) await store.WriteAsync(FileStore.Dropping(file));
+        if (import.File is { } file) await database.WriteAsync(FileStore.Dropping(file));
         await FollowAsync(import, routes);
         return (await imports.FindAsync(number), null);
     }
@@ -122,17 +103,17 @@ public sealed class ImportCommands
     /// <summary>Says again what was said before. Whoever has a case, a post, an account or a correction since stays, and is named.</summary>
     public async Task<(Import? Import, Refusal? Refusal)> UndoAsync(Viewer viewer, int number)
     {
-        if (await FindAsync(viewer, number) is not { } import) return (null, Problems.NotFound);
-        await store.MeasureGrownAsync(default);
-        var (refusal, routes) = await store.RunAsync<(Refusal?, bool)>(async session =>
+        if (await FindAsync(viewer, number) is not { } import) return (null, Refusals.NotFound);
+        await database.MeasureGrownAsync(default);
+        var (refusal, routes) = await database.RunAsync<(Refusal?, bool)>(async session =>
         {
             var (act, now, directory) = await BeginAsync(session, number);
             if (now.State == ImportStates.Undone) return (null, false);
             if (now.State != ImportStates.Confirmed) return (Gone, false);
-            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory) : await OrganisationImports.UndoAsync(session, now, directory);
+            var written = now.Kind == ListKind.Members ? await new MemberImports(reader.People(), clock).UndoAsync(session, now, act, directory) : await OrganisationImportStore.UndoAsync(session, now, directory);
             await session.CommitAsync(
             [
-                ImportStatements.Undo.With(number, act, ImportJson.Write(written.Outcome)),
+                ImportStore.Undoing(number, act, written.Outcome),
                 Entry(viewer, act, "import-undone", now, ImportWords.TakenBack(now.Kind, written.Outcome)), .. Routes(directory, written.After),
             ]);
             return (null, written.After is not null);
@@ -149,7 +130,7 @@ public sealed class ImportCommands
         var reasons = new Dictionary<LinePlace, string>();
         for (int? after = 0; after is { } last;)
         {
-            (var lines, after) = await ImportLineStore.OfAsync(store, number, RowState.Error, last, 500, cancel);
+            (var lines, after) = await ImportLineStore.OfAsync(database, number, RowState.Error, last, 500, cancel);
             foreach (var line in lines) reasons[line.At] = line.Told.Reason?.In(language) ?? "";
         }
         return await reader.WithFileAsync(import, file =>
@@ -162,7 +143,7 @@ public sealed class ImportCommands
     /// <summary>Nothing is written, and nothing of the file is kept.</summary>
     public async Task<Refusal?> LeaveAsync(Viewer viewer, int number)
     {
-        if (await FindAsync(viewer, number) is not { } import) return Problems.NotFound;
+        if (await FindAsync(viewer, number) is not { } import) return Refusals.NotFound;
         return await imports.LeaveAsync(import) || import.State == ImportStates.Left ? null : Gone;
     }
 
@@ -170,7 +151,7 @@ public sealed class ImportCommands
     {
         var act = await AuditLog.NextAsync(session);
         var (version, import) = (0L, (Import?)null);
-        await session.ReadAsync(new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), ImportStore.Reading(number, found => import = found));
+        await session.ReadAsync(ReferenceDataCache.ReadingVersion(read => version = read), ImportStore.Reading(number, found => import = found));
         return (act, import!, (await registers.AtAsync(version, session.ReadAsync)).Directory);
     }
 
@@ -179,11 +160,11 @@ public sealed class ImportCommands
 
     /// <summary>What open work has to follow, written with the change itself.</summary>
     private IEnumerable<Call> Routes(OrganisationDirectory before, OrganisationDirectory? after) =>
-        after is null ? [] : [DefinitionStore.MoveVersion.With(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
+        after is null ? [] : [ReferenceDataCache.Invalidating(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
 
     private async Task FollowAsync(Import import, bool routes)
     {
-        await store.MeasureAsync(default);
+        await database.MeasureAsync(default);
         if (!routes) return;
         await registers.RefreshAsync();
         if (import.Kind == ListKind.Organisations) await paths.RewriteAsync(clock.Today);
@@ -197,17 +178,17 @@ public sealed class ImportCommands
         var rows = new MemberRows(registers.Current, numbers, import.Reach, import.AsOf, clock.Today);
         var calls = new List<Call>();
         foreach (var (place, chosen) in given.Where(one => one.Key.Contains('!', StringComparison.Ordinal)))
-            if (await ImportLineStore.FindAsync(store, import.Number, place) is { Line: not null, Told.Choices.IsDefaultOrEmpty: false } row)
+            if (await ImportLineStore.FindAsync(database, import.Number, place) is { Line: not null, Told.Choices.IsDefaultOrEmpty: false } row)
             {
-                var line = ImportLineStore.Taken(row);
-                var found = await reader.People().FindAsync(line.Means, import.AsOf, queries => store.ReadAsync(default, queries));
+                var line = MemberRows.Taken(row);
+                var found = await reader.People().FindAsync(line.Means, import.AsOf, queries => database.ReadAsync(default, queries));
                 var staged = rows.Match(line, found, chosen);
-                if (staged is { State: RowState.New, Person: null }) staged = MemberRows.Numbered(staged, new PersonId(await MemberPreview.ReserveAsync(store, 1, default)));
+                if (staged is { State: RowState.New, Person: null }) staged = MemberRows.Numbered(staged, new PersonId(await ImportLineStore.ReservePersonIdsAsync(database, 1, default)));
                 // what was asked stays beside it, so that one can choose again
                 var told = staged.Told is { } words ? ImportJson.Read<LineRemarks>(words) : LineRemarks.Nothing;
                 calls.Add((staged with { Line = ImportJson.Write(row.Line), Told = ImportJson.Write(told with { Reason = row.Told.Reason, Choices = row.Told.Choices }) }).Replacing(import.Number));
             }
-        if (calls.Count > 0) await store.WriteAsync(calls);
+        if (calls.Count > 0) await database.WriteAsync(calls);
         await imports.CountAsync(import.Number);
     }
 }

@@ -2,13 +2,11 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Register;
-using Procedures.Api.OfficeFiles.Imports;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Imports;
 
@@ -44,19 +42,9 @@ public sealed record ImportRowView(
     IReadOnlyList<ImportChoiceView> Choices, string? Chosen, IReadOnlyList<string> Notes, string? Post);
 
 /// <summary>Reads imports for one viewer.</summary>
-public sealed class ImportQueries
+public sealed class ImportQueries(IDatabase database, ImportStore imports, ImportCommands acts, Views views)
 {
     private const int MostCells = 6, MostMoves = 500;
-
-    private static readonly Statement Added = new("select organisation, count(*) from import_rows where import = $1 and state = 'new' and organisation is not null group by organisation limit 2000", Int);
-    private static readonly Statement InCell = new("select count(*) from persons where cell = $1 and state in ('official', 'probationary')", Int);
-
-    private readonly IStore store;
-    private readonly ImportStore imports;
-    private readonly ImportCommands acts;
-    private readonly Views views;
-
-    internal ImportQueries(IStore store, ImportStore imports, ImportCommands acts, Views views) => (this.store, this.imports, this.acts, this.views) = (store, imports, acts, views);
 
     /// <summary>The newest first.</summary>
     public async Task<IReadOnlyList<ImportView>> ListAsync(Viewer viewer, ListKind kind, Language language)
@@ -69,14 +57,14 @@ public sealed class ImportQueries
     {
         if (await acts.FindAsync(viewer, number) is not { } found) return null;
         var context = views.Context(viewer, language);
-        return View(found, context) with { Sums = await ControlSums.CompareAsync(store, found, context.Organisations, context.Today) is { } sums ? context.Say(sums) : null };
+        return View(found, context) with { Sums = await ControlSums.CompareAsync(imports, found, context.Organisations, context.Today) is { } sums ? context.Say(sums) : null };
     }
 
     public async Task<Page<ImportRowView>?> RowsAsync(Viewer viewer, int number, string? state, string? cursor, Language language, int size = 50)
     {
         if (await acts.FindAsync(viewer, number) is not { } import) return null;
         var after = int.TryParse(Cursor.Read(cursor, 1) is [var text] ? text : null, NumberStyles.None, CultureInfo.InvariantCulture, out var last) ? last : 0;
-        var (lines, next) = await ImportLineStore.OfAsync(store, number, RowStates.Find(state) ?? RowState.New, after, size);
+        var (lines, next) = await ImportLineStore.OfAsync(database, number, RowStates.Find(state) ?? RowState.New, after, size);
         var context = views.Context(viewer, language);
         return new([.. lines.Select(line => View(line, import, context))], next is { } more ? Cursor.Write(more.ToString(CultureInfo.InvariantCulture)) : null);
     }
@@ -87,7 +75,7 @@ public sealed class ImportQueries
         if (await acts.FindAsync(viewer, number) is not { State: ImportStates.Read } import) return [];
         var (context, chosen) = (views.Context(viewer, language), new List<ImportRowView>());
         foreach (var place in import.Answers.Keys.Where(key => key.Contains('!', StringComparison.Ordinal)).Order(StringComparer.Ordinal).Take(100))
-            if (await ImportLineStore.FindAsync(store, number, place) is { State: not RowState.Conflict } line) chosen.Add(View(line, import, context));
+            if (await ImportLineStore.FindAsync(database, number, place) is { State: not RowState.Conflict } line) chosen.Add(View(line, import, context));
         return chosen;
     }
 
@@ -95,9 +83,8 @@ public sealed class ImportQueries
     public async Task<(IReadOnlyList<ImportEffectView> Cells, int All)> EffectsAsync(Viewer viewer, int number, Language language)
     {
         if (await acts.FindAsync(viewer, number) is not { Kind: ListKind.Members, State: ImportStates.Read } import) return ([], 0);
-        var difference = new Dictionary<OrganisationId, int>();
-        await store.ReadAsync(default, new Query(Added.With(number), row => difference[row.Organisation(0)] = (int)row.Long(1)));
-        foreach (var change in (await ImportLineStore.OfAsync(store, number, RowState.Changed, 0, MostMoves)).Lines.SelectMany(line => line.Told.Changes).Where(change => change.Field == Comparison.Cell))
+        var difference = await imports.NewMembersAsync(number);
+        foreach (var change in (await ImportLineStore.OfAsync(database, number, RowState.Changed, 0, MostMoves)).Lines.SelectMany(line => line.Told.Changes).Where(change => change.Field == Comparison.Cell))
         {
             Add(change.Old, -1);
             Add(change.New, 1);
@@ -106,8 +93,7 @@ public sealed class ImportQueries
         var effects = new List<ImportEffectView>();
         foreach (var (cell, by) in difference.Where(one => one.Value != 0).OrderBy(one => context.Organisations.Find(one.Key)?.Code, StringComparer.Ordinal).Take(MostCells))
         {
-            var now = 0;
-            await store.ReadAsync(default, new Query(InCell.With(cell), row => now = (int)row.Long(0)));
+            var now = await imports.MembersOfAsync(cell);
             effects.Add(new(context.OrganisationWords(cell), now, now + by));
         }
         return (effects, difference.Count(one => one.Value != 0));

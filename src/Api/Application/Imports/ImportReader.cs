@@ -7,14 +7,14 @@ using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Imports;
 
 /// <summary>Reads what was uploaded and writes the preview beside the register. Begun anew by any host after one has died: nothing was written yet.</summary>
-internal sealed class ImportReader(
-    IStore store, ImportStore imports, FileStore files, ReferenceDataCache registers, DefinitionStore definitions, PersonNumbers numbers, OrganisationImports organisations, CaseClock clock, ILogger<ImportReader> log)
+public sealed class ImportReader(
+    IDatabase database, ImportStore imports, FileStore files, ReferenceDataCache registers, DefinitionStore definitions, PersonNumbers numbers, OrganisationPreview organisations, CaseClock clock, ILogger<ImportReader> log)
 {
     private static readonly Refusal Unreadable = new("unreadable", "Không đọc được tệp này. Mở bằng Excel, lưu lại thành .xlsx rồi tải lại.", "This file could not be read. Open it in Excel, save it as .xlsx and upload it again.");
 
@@ -54,7 +54,7 @@ internal sealed class ImportReader(
             if (!await WithFileAsync(import, file => PreviewAsync(import, file, cancel), cancel)) await RefuseAsync(import, Failed, cancel);
         }
 #pragma warning disable CA1031 // whatever a file holds, it must not stop those behind it
-        catch (Exception e) when (e is not OperationCanceledException && !store.IsPassing(e))
+        catch (Exception e) when (e is not OperationCanceledException && !database.IsPassing(e))
 #pragma warning restore CA1031
         {
             // the message may hold what a cell says
@@ -68,7 +68,7 @@ internal sealed class ImportReader(
         var (register, today) = (registers.Current, clock.Today);
         if (file.Head.Refusal is not null)
         {
-            await RefuseAsync(import, ImportHead.Of(file.Head), cancel);
+            await RefuseAsync(import, ImportHeads.Of(file.Head), cancel);
             return;
         }
         var asOf = file.Head.AsOf is { } day && day < today ? day : today;
@@ -79,12 +79,12 @@ internal sealed class ImportReader(
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, counts, head, 0, cancel);
             return;
         }
-        var preview = new MemberPreview(store, People(), numbers, new MemberRows(register, numbers, import.Reach, asOf, today), import);
+        var preview = new MemberPreview(database, People(), numbers, new MemberRows(register, numbers, import.Reach, asOf, today), import);
         if (await preview.RunAsync(file, lines => imports.ProgressAsync(import, lines, cancel), cancel) is var (found, told, seen))
             await imports.FinishAsync(import, ImportStates.Read, scope, asOf, found, told, seen, cancel);
     }
 
-    public RegisterPeople People() => new(store, procedure => definitions.Latest(procedure)?.Name.Vi ?? procedure);
+    public RegisterPeople People() => new(database, procedure => definitions.Latest(procedure)?.Name.Vi ?? procedure);
 
     /// <summary>Of a file that is refused nothing is kept but the reason. One without a header row stays for a day, so that the row can be chosen.</summary>
     private async Task RefuseAsync(Import import, ImportHead head, CancellationToken cancel)
@@ -92,12 +92,12 @@ internal sealed class ImportReader(
         await imports.DropLinesAsync(import.Number, cancel);
         var asked = !head.FirstRows.IsDefaultOrEmpty;
         if (!await imports.FinishAsync(import, ImportStates.Refused, import.Reach, import.AsOf, new ImportCounts(), head, 0, cancel) || asked || import.File is not { } file) return;
-        await store.WriteAsync([ImportStore.DropFile.With(import.Number), .. FileStore.Dropping(file)], cancel);
+        await imports.DropFileAsync(import.Number, file, cancel);
     }
 }
 
 /// <summary>Starts reading as soon as a file has come, and looks now and then whether another host has left one behind.</summary>
-internal sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log) : WorkBeside
+public sealed class ImportService(ImportReader reader, ImportStore imports, ILogger<ImportService> log) : WorkBeside
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(20), Kept = TimeSpan.FromDays(7);
 

@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Imports;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;

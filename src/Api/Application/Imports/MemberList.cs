@@ -2,10 +2,9 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -18,18 +17,11 @@ namespace Procedures.Api.Application.Imports;
 /// Members as the workbook that the import reads again: what comes back unchanged is “the same”, line by line. Officers of the way up take any list of theirs, a
 /// secretary that of his cell.
 /// </summary>
-public sealed class MemberList : ITakenList
+public sealed class MemberList(ReferenceDataCache register, MemberStore members, ListedMemberStore listed, CaseClock clock) : ITakenList
 {
     public const string Members = "members";
 
     private const string PersonalId = "Số định danh cá nhân", CardNumber = "Số thẻ đảng viên";
-
-    private readonly ReferenceDataCache register;
-    private readonly MemberStore members;
-    private readonly ListedMemberStore listed;
-    private readonly CaseClock clock;
-
-    internal MemberList(ReferenceDataCache register, MemberStore members, ListedMemberStore listed, CaseClock clock) => (this.register, this.members, this.listed, this.clock) = (register, members, listed, clock);
 
     public string Id => Members;
     public Text Lines { get; } = new("đảng viên", "members");
@@ -71,7 +63,7 @@ public sealed class MemberList : ITakenList
         async Task<Page<ListedMemberRow>?> FromAsync(string? cursor)
         {
             var first = cursor is null ? 0 : int.Parse(cursor, CultureInfo.InvariantCulture);
-            var end = Math.Min(first + ManyStatement.Most, people.Length);
+            var end = Math.Min(first + ListedMemberStore.MostAtOnce, people.Length);
             return new(await listed.OfAsync(people[first..end], today, cancel), end < people.Length ? end.ToString(CultureInfo.InvariantCulture) : null);
         }
     }

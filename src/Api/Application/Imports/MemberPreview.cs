@@ -2,25 +2,16 @@ using System.Collections.Immutable;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
-using Procedures.Organisations;
 using Procedures.Organisations.Matching;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Imports;
 
 /// <summary>Sets a list of members against the register, block by block, and writes beside it what would become of every line.</summary>
-internal sealed class MemberPreview(IStore store, RegisterPeople people, PersonNumbers numbers, MemberRows rows, Import import)
+internal sealed class MemberPreview(IDatabase database, RegisterPeople people, PersonNumbers numbers, MemberRows rows, Import import)
 {
     private const int Block = 500;
     // who is missing is only asked of a list that names nearly everybody
     private const int MostMissing = 20;
-
-    private static readonly Statement TakeNumbers = new(
-        """
-        insert into settings (name, value) values ('last-person', (select cast(coalesce(max(id), 0) + $1 as varchar(20)) from persons))
-        on conflict (name) do update set value = cast(case when cast(settings.value as bigint) >= (select coalesce(max(id), 0) from persons)
-        then cast(settings.value as bigint) + $1 else (select max(id) + $1 from persons) end as varchar(20)) returning value
-        """, Int);
 
     private readonly HashSet<string> unclearCells = [];
     private readonly List<ReadQuestion> posts = [];
@@ -43,8 +34,9 @@ internal sealed class MemberPreview(IStore store, RegisterPeople people, PersonN
         }
         await MissingAsync(file.Head.Scope ?? import.Reach, known, number, counts, cancel);
         foreach (var (earlier, later) in twice) await SetApartAsync(earlier, later, cancel);
-        if (twice.Count > 0) await store.ReadAsync(cancel, new Query(ReadCounts.With(import.Number), row => counts[row.Text(0)] = row.Int(1)));
-        var head = ImportHead.Of(file.Head) with
+        if (twice.Count > 0)
+            foreach (var (state, count) in await ImportLineStore.CountMatchedAsync(database, import.Number, cancel)) counts[state] = count;
+        var head = ImportHeads.Of(file.Head) with
         {
             Posts = [.. posts],
             // whoever is found by his number is asked nothing about his cell
@@ -55,10 +47,10 @@ internal sealed class MemberPreview(IStore store, RegisterPeople people, PersonN
 
     private async Task WriteAsync(TakenLine[] lines, Dictionary<string, int> counts, CancellationToken cancel)
     {
-        var found = await people.FindAsync(lines.SelectMany(line => line.Means), rows.AsOf, queries => store.ReadAsync(cancel, queries));
+        var found = await people.FindAsync(lines.SelectMany(line => line.Means), rows.AsOf, queries => database.ReadAsync(cancel, queries));
         var staged = lines.Select(line => rows.Match(line, found, import.Answers.GetValueOrDefault(line.At.ToString()))).ToArray();
         var added = staged.Count(line => line is { State: RowState.New, Person: null });
-        var next = added == 0 ? 0 : await ReserveAsync(store, added, cancel);
+        var next = added == 0 ? 0 : await ImportLineStore.ReservePersonIdsAsync(database, added, cancel);
         for (var at = 0; at < staged.Length; at++)
         {
             if (staged[at] is { State: RowState.New, Person: null }) staged[at] = MemberRows.Numbered(staged[at], new PersonId(next++));
@@ -68,17 +60,8 @@ internal sealed class MemberPreview(IStore store, RegisterPeople people, PersonN
             if (line.Found.EarlierLine != 0 && state == RowState.Conflict) twice.Add((line.Found.EarlierLine, staged[at]));
             if (state == RowState.Changed && staged[at].Person is { } person && found.TryGetValue(person, out var was)) posts.AddRange(rows.PostsLeft(was.Known.Record, staged[at].Record!));
         }
-        await store.ImportAsync([StagedLine.Table(import.Number, staged)], cancel);
+        await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
     }
-
-    /// <summary>Numbers for people who may come: whoever is left out leaves a gap, and nobody else gets it.</summary>
-    public static Task<int> ReserveAsync(IStore store, int count, CancellationToken cancel) => store.RunAsync(async session =>
-    {
-        var last = 0;
-        await session.ReadAsync(new Query(TakeNumbers.With(count), row => last = int.Parse(row.Text(0), System.Globalization.CultureInfo.InvariantCulture)));
-        await session.CommitAsync([]);
-        return last - count + 1;
-    }, alone: true, cancel);
 
     private async Task MissingAsync(OrganisationId scope, KnownPeople known, int number, Dictionary<string, int> counts, CancellationToken cancel)
     {
@@ -87,9 +70,9 @@ internal sealed class MemberPreview(IStore store, RegisterPeople people, PersonN
         if (missing.Length == 0 || missing.Length * 100L > known.Count(within) * (long)MostMissing) return;
         foreach (var block in missing.Chunk(Block))
         {
-            var found = await people.FindAsync(block, rows.AsOf, queries => store.ReadAsync(cancel, queries));
+            var found = await people.FindAsync(block, rows.AsOf, queries => database.ReadAsync(cancel, queries));
             StagedLine[] staged = [.. block.Where(found.ContainsKey).Select(person => new StagedLine(++number, new("", 0), RowState.Missing, found[person].Known.Record.Name) { Person = person, Organisation = found[person].Known.Record.Cell })];
-            await store.ImportAsync([StagedLine.Table(import.Number, staged)], cancel);
+            await ImportLineStore.AddAsync(database, import.Number, staged, cancel);
         }
         counts[RowState.Missing.Id()] = missing.Length;
     }
@@ -97,11 +80,7 @@ internal sealed class MemberPreview(IStore store, RegisterPeople people, PersonN
     /// <summary>Two lines for one person: neither is "the first", so the earlier one waits too.</summary>
     private async Task SetApartAsync(int earlier, StagedLine later, CancellationToken cancel)
     {
-        var told = ImportJson.Write(new LineRemarks([], MemberRows.Twice(later.At), MemberRows.OneOfTwo));
-        await store.WriteAsync([SetConflict.With(import.Number, earlier, told)], cancel);
+        var remarks = new LineRemarks([], MemberRows.Twice(later.At), MemberRows.OneOfTwo);
+        await ImportLineStore.SetConflictAsync(database, import.Number, earlier, remarks, cancel);
     }
-
-    private static readonly Statement ReadCounts = new(
-        "select s.state, count(r.state) from (select 'new' as state union all select 'changed' union all select 'same' union all select 'conflict') s left join import_rows r on r.import = $1 and r.state = s.state group by s.state", Int);
-    private static readonly Statement SetConflict = new("update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2 and state in ('new', 'changed', 'same')", Int, Int, Str);
 }

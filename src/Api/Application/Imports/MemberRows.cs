@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Rules;
@@ -161,6 +162,17 @@ internal sealed class MemberRows(ReferenceData register, PersonNumbers numbers, 
         changes.IsEmpty && reason is null && line.Notes.IsEmpty ? null : ImportJson.Write(new LineRemarks(changes, reason, choices, line.Notes));
 
     private static string Lower(string words) => words.Length == 0 ? words : char.ToLowerInvariant(words[0]) + words[1..];
+
+    /// <summary>The line as it was taken from the file, with those whom it may mean.</summary>
+    public static TakenLine Taken(ImportLine line)
+    {
+        PersonId[] candidates = [.. line.Told.Choices.Where(choice => choice.Id.StartsWith("person/", StringComparison.Ordinal)).Select(choice => new PersonId(int.Parse(choice.Id["person/".Length..], CultureInfo.InvariantCulture)))];
+        var found = candidates.Length > 0 ? new FoundPerson(FoundBy.Several, candidates[0], 0, [.. candidates]) : line.Person is { } person ? new(FoundBy.Number, person, 0, []) : FoundPerson.Nobody;
+        return new(line.Number, line.At, line.Line!, line.PersonalKey, line.CardKey, null, found)
+        {
+            Post = line.Post, PostAt = line.PostAt, PostWords = line.PostWords, Notes = line.Told.Notes.IsDefault ? [] : line.Told.Notes,
+        };
+    }
 }
 
 /// <summary>Why a line does not count.</summary>

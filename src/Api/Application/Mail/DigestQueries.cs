@@ -22,14 +22,8 @@ public sealed record DigestSectionView(string Consequence, string Title, IReadOn
 public sealed record DigestLineView(string Case, string CaseNumber, string Words, string About, DateOnly? ToldOn, bool News);
 
 /// <summary>Shows a leader his own digest, and switches it.</summary>
-public sealed class DigestQueries
+public sealed class DigestQueries(DigestStore store, ReferenceDataCache registers, CaseClock clock)
 {
-    private readonly DigestStore store;
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
-
-    internal DigestQueries(DigestStore store, ReferenceDataCache registers, CaseClock clock) => (this.store, this.registers, this.clock) = (store, registers, clock);
-
     public bool IsLeader(Viewer viewer) => LeaderOf(viewer) is not null;
 
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)

@@ -1,14 +1,15 @@
 using System.Security.Cryptography;
 using System.Text;
-using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Storage.Mail;
 using Procedures.Definitions;
 
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>Where the pages are that mails and papers lead to (Public:Url, else where the host listens), and the right-hand side of Message-IDs.</summary>
-internal sealed class MailAddresses
+public sealed class MailAddresses
 {
+    /// <summary>Where the code on a paper leads.</summary>
+    public const string PaperCodePath = "/q";
     private static readonly string[] Everywhere = ["0.0.0.0", "[::]", "+", "*"];
     private readonly Func<string?> find;
     private string? root;
@@ -34,7 +35,7 @@ internal sealed class MailAddresses
 
     public string OfCase(CaseId @case) => $"{Root}/cases/{@case}";
 
-    public string OfPaper(CaseId @case, string paper) => $"{Root}{PaperWays.Path}/{@case}/{paper}";
+    public string OfPaper(CaseId @case, string paper) => $"{Root}{MailAddresses.PaperCodePath}/{@case}/{paper}";
 
     public string OfWorkItem(CaseId @case, int item) => $"{Root}/work-items/{@case}-{item}";
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Mails;
-using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;

@@ -3,12 +3,11 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
-using Procedures.Running;
 
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>Writes the mail of an outbox row from the entry that called for it and the case as it stands now.</summary>
-internal sealed class MailWriter(MailAddresses addresses, ReferenceDataCache register)
+public sealed class MailWriter(MailAddresses addresses, ReferenceDataCache register)
 {
     /// <summary>The cases that mails about several speak of.</summary>
     public static IEnumerable<CaseId> CasesOf(IEnumerable<OutboxMail> mails) => mails.Select(Gathered).SelectMany(says => says switch

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Mail;
 

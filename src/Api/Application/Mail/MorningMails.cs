@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Mail;
 /// Writes to everybody who has something new once a working morning. At half past one, and before the offices close, they hear of new work who had no mail
 /// that day, or whose new work is due that day. A host that dies on the way goes on where it stopped: what one person is written is one transaction.
 /// </summary>
-public sealed class MorningMails
+public sealed class MorningMails(DigestStore deadlines, MorningStore store, MailWriter writer, MailAddresses addresses, ReferenceDataCache registers, ScheduleStore schedules)
 {
     // the name that the row has had since there were only leaders' digests
     internal const string Schedule = "morning-digests";
@@ -24,16 +24,6 @@ public sealed class MorningMails
 
     // what the keys of a day's mails end with
     private static readonly string[] Parts = ["", "/2", "/3"];
-
-    private readonly DigestStore deadlines;
-    private readonly MorningStore store;
-    private readonly MailWriter writer;
-    private readonly MailAddresses addresses;
-    private readonly ReferenceDataCache registers;
-    private readonly ScheduleStore schedules;
-
-    internal MorningMails(DigestStore deadlines, MorningStore store, MailWriter writer, MailAddresses addresses, ReferenceDataCache registers, ScheduleStore schedules) =>
-        (this.deadlines, this.store, this.writer, this.addresses, this.registers, this.schedules) = (deadlines, store, writer, addresses, registers, schedules);
 
     /// <summary>When they are next; null before the first time.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);

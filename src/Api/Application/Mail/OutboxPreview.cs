@@ -11,19 +11,8 @@ public sealed record RenderedMail(long Id, string To, string Name, Instant Queue
 /// Shows the mails of an installation without a mail server, which nobody gets otherwise. With a server the mails are their readers' own, and the
 /// administrator sees envelopes only.
 /// </summary>
-public sealed class OutboxPreview
+public sealed class OutboxPreview(Outbox outbox, DueWorkStore cases, DigestStore digests, MailWriter writer, IMailTransport transport, IServiceProvider services, ILoggerFactory loggers)
 {
-    private readonly Outbox outbox;
-    private readonly DueWorkStore cases;
-    private readonly DigestStore digests;
-    private readonly MailWriter writer;
-    private readonly IMailTransport transport;
-    private readonly IServiceProvider services;
-    private readonly ILoggerFactory loggers;
-
-    internal OutboxPreview(Outbox outbox, DueWorkStore cases, DigestStore digests, MailWriter writer, IMailTransport transport, IServiceProvider services, ILoggerFactory loggers) =>
-        (this.outbox, this.cases, this.digests, this.writer, this.transport, this.services, this.loggers) = (outbox, cases, digests, writer, transport, services, loggers);
-
     /// <summary>Whether mails can be read here at all.</summary>
     public bool IsOpen => !transport.IsConfigured;
 

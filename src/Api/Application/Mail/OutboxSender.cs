@@ -39,7 +39,7 @@ public sealed class OutboxSender
     // people without a known language read Vietnamese
     private const Language Spoken = Language.Vietnamese;
 
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly Outbox outbox;
     private readonly DueWorkStore cases;
     private readonly DigestStore digests;
@@ -55,10 +55,10 @@ public sealed class OutboxSender
     private readonly ILoggerFactory loggers;
     private readonly ILogger<OutboxSender> log;
 
-    internal OutboxSender(IStore store, Outbox outbox, DueWorkStore cases, DigestStore digests, MorningStore mornings, CaseClock clock, ReferenceDataCache register, MailWriter writer, MailAddresses addresses, IMailTransport transport, IOptions<SmtpOptions> smtp,
+    public OutboxSender(IDatabase database, Outbox outbox, DueWorkStore cases, DigestStore digests, MorningStore mornings, CaseClock clock, ReferenceDataCache register, MailWriter writer, MailAddresses addresses, IMailTransport transport, IOptions<SmtpOptions> smtp,
         TimeProvider time, IServiceProvider services, ILoggerFactory loggers)
     {
-        (this.store, this.outbox, this.cases, this.digests, this.mornings, this.clock, this.register, this.writer, this.addresses, this.transport) = (store, outbox, cases, digests, mornings, clock, register, writer, addresses, transport);
+        (this.database, this.outbox, this.cases, this.digests, this.mornings, this.clock, this.register, this.writer, this.addresses, this.transport) = (database, outbox, cases, digests, mornings, clock, register, writer, addresses, transport);
         (this.smtp, this.time, this.services, this.loggers) = (smtp.Value, time, services, loggers);
         log = loggers.CreateLogger<OutboxSender>();
     }
@@ -229,7 +229,7 @@ public sealed class OutboxSender
                 await write();
                 return;
             }
-            catch (Exception passing) when (store.IsPassing(passing) && tries < MostTries)
+            catch (Exception passing) when (database.IsPassing(passing) && tries < MostTries)
             {
                 await Task.Delay(TimeSpan.FromSeconds(1), CancellationToken.None);
             }

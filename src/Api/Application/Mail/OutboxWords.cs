@@ -1,7 +1,7 @@
 namespace Procedures.Api.Application.Mail;
 
 /// <summary>The words of a mail's states and kinds.</summary>
-internal static class OutboxWords
+public static class OutboxWords
 {
     public static readonly string[] States = ["queued", "accepted", "bounced", "given-up"];
 

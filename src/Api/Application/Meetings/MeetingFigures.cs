@@ -28,7 +28,7 @@ public sealed record CellMeetingsView(OrganisationReference Cell, string Above, 
 public sealed record MeetingFiguresView(int Year, ShareView Keeping, ShareView Attendance, IReadOnlyList<PeriodFigureView> Periods, IReadOnlyList<CellMeetingsView> Cells);
 
 /// <summary>Counts what cells have entered of their meetings in a year; nobody reports it.</summary>
-internal sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache register, Views views)
+public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache register, Views views)
 {
     private const string Regular = "cell-meeting", Thematic = "thematic-meeting";
 

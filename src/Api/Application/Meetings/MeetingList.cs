@@ -7,7 +7,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Meetings;
 
 /// <summary>How each cell kept its meetings in a year, as a workbook.</summary>
-internal sealed class MeetingList(MeetingFigures figures) : ITakenList
+public sealed class MeetingList(MeetingFigures figures) : ITakenList
 {
     /// <summary>Only cells that kept all their meetings; else a period: those that met in it.</summary>
     public const string Kept = "kept";

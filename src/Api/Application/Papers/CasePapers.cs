@@ -16,7 +16,7 @@ namespace Procedures.Api.Application.Papers;
 /// <param name="Number">null: no register numbers it</param>
 /// <param name="LapsedOn">the day on which the round that made it was done anew, or its outcome named it as void</param>
 /// <param name="Row">its row, of a step that issues one for each row</param>
-internal sealed record CasePaper(string Id, string Earlier, int Entry, PrintedPaper Drawn, string? Number, DateOnly Date, OrganisationId Issuer, string Step, DateOnly? LapsedOn, JsonElement? Row);
+public sealed record CasePaper(string Id, string Earlier, int Entry, PrintedPaper Drawn, string? Number, DateOnly Date, OrganisationId Issuer, string Step, DateOnly? LapsedOn, JsonElement? Row);
 
 /// <summary>Finds the papers in a case's history, in the order in which they came about.</summary>
 internal sealed class CasePapers(Definition definition, OrganisationDirectory organisations, CompetenceTable competence)

@@ -4,7 +4,6 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 using Procedures.Organisations;
@@ -12,29 +11,27 @@ using Procedures.Rules;
 using Procedures.Running;
 using Procedures.Steps;
 using Procedures.Votes.Grades;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>One row of a paper that lists many cases.</summary>
 /// <param name="Step">from which the paper is printed in that case</param>
-internal sealed record ListedCase(CaseState State, Definition Drawing, string Step);
+public sealed record ListedCase(CaseState State, Definition Drawing, string Step);
 
 /// <summary>Finds which cases stand on a paper: those of the same campaign below who issues it, for which the same paper came about. Who may not know of a case finds no row of it.</summary>
-internal sealed class ListedCases(CaseStore cases, CaseDryRun looks, IStore store)
+public sealed class ListedCases(SubCaseStore subCases, CaseStore cases, CaseDryRun looks)
 {
-    private static readonly Statement ReadTogether = new("select distinct case_id from sub_cases where parent = $1 and unit_path >= $2 and unit_path < $3 and case_id is not null", Case, Str, Str);
-
-    private static readonly Statement ReadWithout = new(
-        "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and s.state = 'excluded' order by 1", Case, Str, Str);
-
     /// <summary>Who below gets no case of the campaign, with the reason. Only for who sees all of the unit.</summary>
     public async Task<IReadOnlyList<(string Name, string Reason)>> WithoutAsync(CasePaper paper, CaseState of, SeenDrawings drawings, Viewer viewer, ViewContext context)
     {
         if (of.Parent is not { } parent || context.Organisations.ReachAt(paper.Issuer, paper.Date) is not { Length: > 0 } path || !viewer.Sees(path)) return [];
         var rows = new List<(string, string)>();
-        await store.ReadAsync(default, new Query(ReadWithout.With(parent.Case, path, SubCaseStore.EndOf(path)), row =>
-            rows.Add((row.Text(0), drawings.Find(parent.Version)?.Nodes.GetValueOrDefault(row.Text(2))?.Campaign?.Excluded.FirstOrDefault(one => one.Id == row.TextOrNull(1)) is { } reason ? CampaignWords.ReasonOf(reason, context) : row.TextOrNull(1) ?? ""))));
+        foreach (var (name, reason, step) in await subCases.ExcludedWithinAsync(parent.Case, path))
+        {
+            var campaign = drawings.Find(parent.Version)?.Nodes.GetValueOrDefault(step)?.Campaign;
+            var drawn = campaign?.Excluded.FirstOrDefault(exclusion => exclusion.Id == reason);
+            rows.Add((name, drawn is null ? reason ?? "" : CampaignWords.ReasonOf(drawn, context)));
+        }
         return rows;
     }
 
@@ -43,7 +40,7 @@ internal sealed class ListedCases(CaseStore cases, CaseDryRun looks, IStore stor
     {
         var ids = new List<CaseId>();
         if (of.Parent is { Case: var campaign } && context.Organisations.ReachAt(paper.Issuer, paper.Date) is { Length: > 0 } path)
-            await store.ReadAsync(default, new Query(ReadTogether.With(campaign, path, SubCaseStore.EndOf(path)), row => ids.Add(row.Case(0))));
+            ids = await subCases.CasesWithinAsync(campaign, path);
         var others = await cases.StatesAsync(viewer.ForReads(), [.. ids.Where(id => id != of.Id)]);
         return
         [

@@ -7,7 +7,7 @@ namespace Procedures.Api.Application.Papers;
 /// The code in the upper corner of a paper. Whoever points a telephone at it comes, after the sign-in, to the step to which the paper belongs: to send it, to put the
 /// signed sheet on its line, or to go on. It holds an address and nothing of what the paper says.
 /// </summary>
-internal sealed class PaperCodes(MailAddresses addresses)
+public sealed class PaperCodes(MailAddresses addresses)
 {
     private const int DotsPerSquare = 8;
 

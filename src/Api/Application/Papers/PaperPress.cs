@@ -10,7 +10,7 @@ namespace Procedures.Api.Application.Papers;
 /// Prints papers by the templates of their day: what the office has written, else what comes with the program. Everything put into one is escaped; what is not known
 /// leaves a dotted line to be filled in by hand.
 /// </summary>
-internal sealed class PaperPress
+public sealed class PaperPress
 {
     /// <summary>What stands where a value is missing.</summary>
     public const string Blank = "……";
@@ -40,7 +40,7 @@ internal sealed class PaperPress
 
 /// <summary>The templates of one day, ready to print. A case is never left without its paper: what the office's own template cannot print, the delivered one does.</summary>
 /// <param name="otherwise">null: there is nothing else</param>
-internal sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
+public sealed class PaperType(TemplateTexts texts, PaperType? otherwise)
 {
     private readonly IHandlebars handlebars = Handlebars.Create(new HandlebarsConfiguration { FormatterProviders = { new DottedLine() } });
     private readonly ConcurrentDictionary<string, Lazy<HandlebarsTemplate<object, object>?>> ready = [];

@@ -21,16 +21,16 @@ namespace Procedures.Api.Application.Papers;
 public sealed record PrintedPaperView(PaperView Paper, string CaseNumber, string CaseId, string Html, IReadOnlyList<GroundView> Grounds, IReadOnlyList<AssumedView> Assumed)
 {
     /// <summary>What it is saved as: a browser calls the file as it calls the page, and of what only a circle may know that is the number.</summary>
-    internal string FileName { get; init; } = "";
+    public string FileName { get; init; } = "";
     /// <summary>The picture of the code that leads to its step.</summary>
-    internal byte[]? Code { get; init; }
+    public byte[]? Code { get; init; }
 
     /// <summary>Photos and scans of it, as it was signed.</summary>
-    internal ImmutableArray<ScanView> Scans { get; init; } = [];
-    internal bool MayScan { get; init; }
+    public ImmutableArray<ScanView> Scans { get; init; } = [];
+    public bool MayScan { get; init; }
 
     /// <summary>The sheet as it comes out of the printer: one that has lapsed says so on top.</summary>
-    internal string Sheet => Paper.LapsedOn is { } day ? $"<p class=\"void\">Hết hiệu lực từ ngày {Written.Date(day)}</p>{Html}" : Html;
+    public string Sheet => Paper.LapsedOn is { } day ? $"<p class=\"void\">Hết hiệu lực từ ngày {Written.Date(day)}</p>{Html}" : Html;
 }
 
 /// <param name="Rule">leads to the rule's page; null for the competence table</param>
@@ -46,7 +46,7 @@ public sealed record PaperPreview(IReadOnlyList<PrintedPaperView> Papers, Refusa
 /// Prints papers through the gate of their case: what the viewer may not know of the case is not there to be printed. A paper says what was known when
 /// it came about, whatever happened since.
 /// </summary>
-internal sealed class PaperQueries(CaseStore cases, MemberStore members, WorkItemCommands acts, CaseDryRun looks, Views views, PaperPress press, ListedCases listed, ReferenceDataCache register, PaperCodes codes)
+public sealed class PaperQueries(CaseStore cases, MemberStore members, WorkItemCommands acts, CaseDryRun looks, Views views, PaperPress press, ListedCases listed, ReferenceDataCache register, PaperCodes codes)
 {
     /// <summary>What the last of these papers of a case says, for a template that is tried on it; null: the case has none, or none for these eyes.</summary>
     public async Task<(PrintedPaper Paper, Dictionary<string, object?> Words, string Case)?> WordsAsync(Viewer viewer, CaseId id, Func<PrintedPaper, bool> wanted)

@@ -19,7 +19,7 @@ namespace Procedures.Api.Application.Papers;
 /// </summary>
 /// <param name="state">the case as it stood then: visits, subject, organisation</param>
 /// <param name="people">names of members who hold no post</param>
-internal sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entry, Definition definition, ViewContext vietnamese, IReadOnlyDictionary<PersonId, string> people)
+public sealed class PaperWriter(CasePaper paper, CaseState state, CaseEntry entry, Definition definition, ViewContext vietnamese, IReadOnlyDictionary<PersonId, string> people)
 {
     private readonly Dictionary<string, object?> root = [];
 

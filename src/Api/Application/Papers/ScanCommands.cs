@@ -1,17 +1,15 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>The line of a paper as a page shows it.</summary>
-internal sealed record ScannedLine(PaperLine Line, string Name, IReadOnlyList<ScanView> Scans);
+public sealed record ScannedLine(PaperLine Line, string Name, IReadOnlyList<ScanView> Scans);
 
 /// <summary>Puts photos and scans on the line of a paper, for pages and the API alike.</summary>
-internal sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
+public sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
 {
     /// <param name="of">the paper's name in addresses, or the code of a line of the dossier</param>
     public static ScannedLine? Find(CaseView @case, string of) =>
@@ -27,7 +25,7 @@ internal sealed class ScanCommands(CaseQueries cases, CaseCommands acts)
 
     private async Task<ActResult> DoAsync(Viewer viewer, CaseId? id, string of, Func<ScannedLine, Actor, Command> command, Idempotency? idempotency) =>
         id is not { } known || await cases.CaseAsync(viewer, known, Language.Vietnamese) is not { } found ? ActResult.No(Refusal.NoSuchCase)
-        : Find(found, of) is not { } line ? ActResult.No(Problems.NotFound)
+        : Find(found, of) is not { } line ? ActResult.No(Refusals.NotFound)
         // also of a case that has ended: there the engine asks for no right
         : !found.May.Scan ? ActResult.No(Refusal.NotAllowed)
         : await acts.DoAsync(viewer, known, by => command(line, by), _ => true, idempotency);

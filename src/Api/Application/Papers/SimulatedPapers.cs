@@ -15,7 +15,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Papers;
 
 /// <summary>The papers of cases that never were: told as stories by the examples of their drawings, in the built-in scene.</summary>
-internal sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache register)
+public sealed class SimulatedPapers(Simulations simulations, ReferenceDataCache register)
 {
     private const int MostKept = 60;
 

@@ -25,7 +25,7 @@ public sealed record TemplateTrialView(string? Html, string? On, IReadOnlyList<s
 public sealed record TrialCaseView(string Id, string Name);
 
 /// <summary>Tries the text of a template that somebody is writing on a paper of a case that he may see, or of one that never was. Nothing is written.</summary>
-internal sealed class TemplateTrials(ReferenceDataCache registers, PaperQueries papers, SimulatedPapers simulated, CaseStore cases, PaperPress press, CaseClock clock)
+public sealed class TemplateTrials(ReferenceDataCache registers, PaperQueries papers, SimulatedPapers simulated, CaseStore cases, PaperPress press, CaseClock clock)
 {
     private const int MostCases = 20, MostStories = 3, LongestExample = 80;
 

@@ -20,7 +20,7 @@ public sealed record RatingQuery(int Year, string Object = RatingQuery.Member, i
 }
 
 /// <summary>Counts the ratings that the register has, within one's reach: by unit, or by what kind of place, area and level the organisations are of. Nobody reports them.</summary>
-internal sealed class RatingFigures(RatingStore reads, Views views)
+public sealed class RatingFigures(RatingStore reads, Views views)
 {
     public const string ByUnit = "unit", ByKind = "kind", ByArea = "area", ByLevel = "level";
     private const string Grades = "rating.grades";

@@ -1,16 +1,15 @@
 using System.Globalization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Ratings;
-using Procedures.Organisations;
 using Procedures.Ratings;
 
 namespace Procedures.Api.Application.Ratings;
 
 /// <summary>The people and organisations behind the figures, place by place in the order of the tree; and among them who is due for an award for years running.</summary>
-internal sealed class RatingLists(RatingStore reads, RatingFigures figures, Views views)
+public sealed class RatingLists(RatingStore reads, RatingFigures figures, Views views)
 {
     private const int Size = 50;
     // so many are looked at for one page: few of them may be due

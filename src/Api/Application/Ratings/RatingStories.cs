@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Ratings;
 public sealed record RatedYearView(int Year, bool ByPost, string Result, bool IsUnderReview, IReadOnlyList<string> Story);
 
 /// <summary>Tells how somebody was rated year by year, from what the register noted and, of his latest year, from the votes.</summary>
-internal sealed class RatingStories(RatingStore reads, CaseQueries cases, Views views)
+public sealed class RatingStories(RatingStore reads, CaseQueries cases, Views views)
 {
     private const string ByPost = "leader";
 

@@ -1,11 +1,10 @@
 using System.Text.Json;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Register;
 
@@ -13,19 +12,16 @@ namespace Procedures.Api.Application.Register;
 /// While a campaign runs, everybody has a case: that keeps nobody from being transferred, excused or suspended. What is noted of a member is then told to his case, which moves
 /// or ends as its drawing says; a drawing that says nothing leaves the case where it is.
 /// </summary>
-internal sealed class CampaignFollowing(IStore store, CaseRunner runner, CaseDryRun looks, ReferenceDataCache registers, CaseClock clock, ILogger<CampaignFollowing> log)
+public sealed class CampaignFollowing(OpenCaseStore openCases, CaseRunner runner, CaseDryRun looks, ReferenceDataCache registers, CaseClock clock, ILogger<CampaignFollowing> log)
 {
-    private static readonly Statement ReadOpen = new("select id from cases where subject_person = $1 and parent is not null and status in ('running', 'suspended') order by opened_at", Int);
-
     public async Task TellAsync(Viewer viewer, MemberRecord before, MemberRecord after, CancellationToken cancel = default)
     {
         var ground = GroundOf(before, after);
         if (ground is null && before.Cell == after.Cell) return;
-        var cases = new List<CaseId>();
-        await store.ReadAsync(cancel, new Query(ReadOpen.With(after.Id), row => cases.Add(row.Case(0))));
+        var cases = await openCases.SubCasesAboutAsync(after.Id, cancel);
         // the right was asked where the register was changed
         var by = new Actor(viewer.Person, viewer.Name, viewer.Posts.FirstOrDefault()?.Role, viewer.Posts.FirstOrDefault()?.Organisation, Administrator: true);
-        foreach (var (id, state) in await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), cases))
+        foreach (var (id, state) in await openCases.StatesAsync(cases, cancel))
             foreach (var command in CommandsFor(state, ground, after, by))
                 if ((await looks.OfferInterruptAsync(state, command, cancel)).Interrupt is not null && await runner.HandleAsync(id, command, cancel: cancel) is RunResult.Refused refused)
                     log.LogWarning("Case {Case} could not follow the register: {Reason}", id, refused.Refusal.Sentence.En);

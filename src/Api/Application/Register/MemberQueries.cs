@@ -1,5 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Register;
 using Procedures.Organisations;
@@ -20,11 +21,11 @@ public sealed class MemberQueries(MemberStore members, CaseQueries cases, UserSt
     }
 
     /// <summary>The record to be edited; null for whoever may not edit it, or not see it.</summary>
-    internal async Task<MemberRecord?> EditableAsync(Viewer viewer, PersonId id) =>
+    public async Task<MemberRecord?> EditableAsync(Viewer viewer, PersonId id) =>
         id != viewer.Person && await members.FindAsync(viewer.ForReads(), id, viewer.Today) is { Record: var record } && MayEdit(viewer, record.Cell) ? record : null;
 
     /// <summary>The record as it stands today; null for whoever may not see it.</summary>
-    internal async Task<MemberRecord?> SeenAsync(Viewer viewer, PersonId id) => (await members.FindAsync(viewer.ForReads(), id, viewer.Today))?.Record;
+    public async Task<MemberRecord?> SeenAsync(Viewer viewer, PersonId id) => (await members.FindAsync(viewer.ForReads(), id, viewer.Today))?.Record;
 
     public bool MayEdit(Viewer viewer, OrganisationId cell) => RegisterRights.MayEditMembersOf(cell, viewer.Person, views.Context(viewer, Language.Vietnamese).Organisations, viewer.Today);
 

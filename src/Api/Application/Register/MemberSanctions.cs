@@ -13,7 +13,7 @@ namespace Procedures.Api.Application.Register;
 public sealed record SanctionView(string Grade, string GradeName, string? DecidedBy, string? DecisionNo, DateOnly? SignedOn, DateOnly From, DateOnly? Until, string State, string StateWords);
 
 /// <summary>Puts somebody's sanctions on his page, for those who are told of them; for everybody else the page is as if there were none.</summary>
-internal sealed class MemberSanctions(SanctionStore reads, Views views)
+public sealed class MemberSanctions(SanctionStore reads, Views views)
 {
     public async Task<MemberPageView> WithAsync(Viewer viewer, MemberPageView page, Language language, CancellationToken cancel = default)
     {

@@ -1,7 +1,7 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Organisations;
@@ -21,7 +21,7 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
     }
 
     /// <summary>What forms show to be edited.</summary>
-    internal OrganisationProfile Profile(OrganisationId id, DateOnly today) => OrganisationProfile.Of(register.Current.Directory.Get(id), today);
+    public OrganisationProfile Profile(OrganisationId id, DateOnly today) => OrganisationProfile.Of(register.Current.Directory.Get(id), today);
 
     public bool MayEdit(Viewer viewer, OrganisationId id) =>
         register.Current.Directory is var directory && directory.Find(id) is not null && RegisterRights.MayEdit(directory.TypeAt(id, viewer.Today), id, viewer.Person, directory, viewer.Today);
@@ -29,16 +29,16 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
     /// <summary>Whether he may add any organisation at all; where, the act says.</summary>
     public bool MayAdd(Viewer viewer) => viewer.Posts.Any(post => RegisterRights.MayEdit(OrganisationTypes.Cell, post.Organisation, viewer.Person, register.Current.Directory, viewer.Today));
 
-    internal IReadOnlyList<Position> PostsAt(OrganisationId id, DateOnly today) => [.. register.Current.Directory.AllPosts.Where(post => post.Organisation == id && post.Covers(today)).OrderBy(post => post.Id)];
+    public IReadOnlyList<Position> PostsAt(OrganisationId id, DateOnly today) => [.. register.Current.Directory.AllPosts.Where(post => post.Organisation == id && post.Covers(today)).OrderBy(post => post.Id)];
 
     /// <summary>Who sits in the committee of a cell today; of other organisations nobody is named.</summary>
-    internal IReadOnlyList<BodyMember> CellCommittee(OrganisationId id, DateOnly today) => [.. register.Current.Directory.Body(id, Bodies.CellCommittee, today)];
+    public IReadOnlyList<BodyMember> CellCommittee(OrganisationId id, DateOnly today) => [.. register.Current.Directory.Body(id, Bodies.CellCommittee, today)];
 
     /// <summary>From which day on those elected lead without being ratified yet; null: nobody waits for that.</summary>
     public Task<DateOnly?> UnratifiedAsync(OrganisationId id) => members.UnratifiedAsync(id);
 
     /// <summary>How many seats of a cell's committee are empty today. Whoever left one, why is on no page of the organisation.</summary>
-    internal async Task<int> VacantAsync(OrganisationId id, int sitting) => await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - sitting) : 0;
+    public async Task<int> VacantAsync(OrganisationId id, int sitting) => await members.SeatsAsync(id) is { } seats ? Math.Max(0, seats - sitting) : 0;
 
     /// <summary>What people did to it by hand, latest first.</summary>
     public async Task<IReadOnlyList<RegisterEntryView>> HistoryAsync(Viewer viewer, OrganisationId id, Language language)
@@ -88,7 +88,7 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
 
     /// <param name="ids">in the order of the tree</param>
     /// <param name="cursor">the place of the last organisation of the page before</param>
-    internal static (IReadOnlyList<OrganisationId> Items, string? Next) PageAfter(IEnumerable<OrganisationId> ids, string? cursor, int size, OrganisationDirectory directory, DateOnly today)
+    public static (IReadOnlyList<OrganisationId> Items, string? Next) PageAfter(IEnumerable<OrganisationId> ids, string? cursor, int size, OrganisationDirectory directory, DateOnly today)
     {
         if (TreePlace.Read(cursor) is { } last) ids = ids.SkipWhile(id => !TreePlace.Of(id, directory, today).IsAfter(last));
         OrganisationId[] page = [.. ids.Take(size + 1)];
@@ -96,7 +96,7 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
     }
 
     /// <summary>Which posts there are.</summary>
-    internal Roles Roles => register.Current.Directory.Roles;
+    public Roles Roles => register.Current.Directory.Roles;
 
     /// <summary>The posts that people hold at an organisation today.</summary>
     internal static PostView[] Posts(OrganisationId id, ViewContext context) =>
@@ -116,4 +116,7 @@ public sealed class OrganisationQueries(ReferenceDataCache register, MemberStore
             organisation.Kind, organisation.Kind is { } kind ? OrganisationKinds.NameOf(kind, context.English) : null, organisation.Place, organisation.Symbol,
             organisation.Term is { } term ? new TermView(term.From, term.Name) : null, organisation.ProvisionalCode, organisation.Founded, organisation.Dissolved);
     }
+
+    /// <summary>The whole tree with its posts, for pages of administrators.</summary>
+    public OrganisationDirectory Directory => register.Current.Directory;
 }

@@ -23,6 +23,3 @@ public sealed record TermView(DateOnly From, string Name);
 
 /// <summary>Somebody's post. <c>Person</c> and <c>Name</c> of the holder.</summary>
 public sealed record PostView(string Role, string Name, OrganisationReference Organisation, int Person, string Holder, DateOnly From, DateOnly? To, bool Absent);
-
-/// <summary>A list with the cursor of its next page.</summary>
-public sealed record Page<T>(IReadOnlyList<T> Items, string? Next);

@@ -1,10 +1,4 @@
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Application.Timers;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Application.Register;
 
@@ -16,15 +10,10 @@ internal static class OrganisationsRegistration
         services.AddSingleton<OrganisationQueries>();
         services.AddSingleton<MemberQueries>();
         services.AddSingleton<ITakenList, OrganisationList>();
-        services.AddSingleton(it => new MemberSanctions(new SanctionStore(it.GetRequiredService<IStore>()), it.GetRequiredService<Views>()));
-        services.AddSingleton(it => new CampaignFollowing(
-            it.GetRequiredService<IStore>(), it.GetRequiredService<CaseRunner>(), it.GetRequiredService<CaseDryRun>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<ILogger<CampaignFollowing>>()));
-        services.AddSingleton(it => new RegisterCommands(
-            it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<CaseDryRun>(), it.GetRequiredService<Rerouting>(), it.GetRequiredService<CampaignFollowing>())
-        {
-            Attempted = person => it.GetRequiredService<CaseRunner>().TellOfAttemptAsync(person),
-        });
-        services.AddSingleton(it => new ProposalCommands(it.GetRequiredService<IStore>(), it.GetRequiredService<RegisterCommands>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<Views>()));
+        services.AddSingleton<MemberSanctions>();
+        services.AddSingleton<CampaignFollowing>();
+        services.AddSingleton<RegisterCommands>();
+        services.AddSingleton<ProposalCommands>();
         return services;
     }
 }

@@ -2,20 +2,17 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Deadlines;
 using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Register;
 
@@ -36,31 +33,10 @@ public sealed record RegisterActResult(Refusal? Refusal, Text Detail, IReadOnlyL
 /// Acts on organisations and members by hand, one at a time over all hosts. What is written, the entry in the protocol and the note that open work has to
 /// follow are one commit; then the work follows.
 /// </summary>
-public sealed class RegisterCommands
+public sealed class RegisterCommands(RegisterEditStore edits, OpenCaseStore openCases, IDatabase database, ReferenceDataCache register, CaseClock clock, CaseDryRun looks, Rerouting rerouting, CampaignFollowing following, CaseRunner runner)
 {
     // above so many open cases nobody waits for the exact number of those whose people change
     private const int MostTried = 200;
-
-    // what a campaign has opened for everybody follows the register
-    private static readonly Statement OpenCaseOf = new($"select number from cases where subject_person = $1 and parent is null and status in ('running', 'suspended') and {ByClass.Open} order by opened_at limit 1", Int);
-    // of need-to-know cases nobody is told a number
-    private static readonly Statement OpenCasesAt = new($"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from cases where organisation = $1 and status in ('running', 'suspended')", Int);
-    private static readonly Statement SameName = new("select id, name, birth_date, birth_known, state from persons where search = $1 order by id", Str);
-    private static readonly Statement MembersBelow = new("select count(*) from persons where unit_path >= $1 and unit_path < $2 and state in ('official', 'probationary')", Str, Str);
-    private static readonly Statement CasesBelow = new($"select id from cases where unit_path >= $1 and unit_path < $2 and status in ('running', 'suspended') and {ByClass.Open}", Str, Str);
-
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-    private readonly CaseDryRun looks;
-    private readonly Rerouting rerouting;
-    private readonly CampaignFollowing following;
-
-    internal RegisterCommands(IStore store, ReferenceDataCache register, CaseClock clock, CaseDryRun looks, Rerouting rerouting, CampaignFollowing following) =>
-        (this.store, this.register, this.clock, this.looks, this.rerouting, this.following) = (store, register, clock, looks, rerouting, following);
-
-    /// <summary>Told of whom something was not done because of a case that only its circle knows.</summary>
-    internal Func<PersonId, Task>? Attempted { get; init; }
 
     /// <summary>What would come of it: the refusal, or what changes and whom it touches. Changes nothing.</summary>
     /// <param name="proposes">he would only propose it to those who may do it</param>
@@ -88,20 +64,20 @@ public sealed class RegisterCommands
     private async Task<(RegisterActResult Result, OrganisationDirectory? After)> RunAsync(Viewer by, RegisterAct act, Idempotency? idempotency, bool write, long? proposal = null, bool proposes = false)
     {
         var done = await DecideAsync(by, act, idempotency, write, proposal, proposes);
-        if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person } && Attempted is { } tell) await tell(person);
+        if (done.Result.Refusal == Refusal.SpeakFirst && act is MemberAct { Person: var person }) await runner.TellOfAttemptAsync(person);
         return done;
     }
 
-    private Task<(RegisterActResult Result, OrganisationDirectory? After)> DecideAsync(Viewer by, RegisterAct act, Idempotency? idempotency, bool write, long? proposal, bool proposes) => store.RunAsync(async session =>
+    private Task<(RegisterActResult Result, OrganisationDirectory? After)> DecideAsync(Viewer by, RegisterAct act, Idempotency? idempotency, bool write, long? proposal, bool proposes) => database.RunAsync(async session =>
     {
         var number = await AuditLog.NextAsync(session);
         var version = 0L;
         RegisterActResult? answered = null;
-        List<Query> queries = [new(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0))];
+        List<Query> queries = [ReferenceDataCache.ReadingVersion(read => version = read)];
         if (idempotency is not null)
             queries.Add(AuditLog.Answered(idempotency, (hash, person, organisation) => answered = hash == idempotency.BodyHash
                 ? new(null, new(""), [], person, organisation, Repeated: true) : RegisterActResult.No(Idempotency.KeyReused)));
-        if (proposal is { } followed) queries.Add(ProposalCommands.Answering(followed, () => answered = RegisterActResult.No(ProposalCommands.Answered)));
+        if (proposal is { } followed) queries.Add(ProposalStore.ReadingAnswer(followed, () => answered = RegisterActResult.No(ProposalCommands.Answered)));
         await session.ReadAsync([.. queries]);
         if (answered is not null) return (answered, null);
         var current = await register.AtAsync(version, session.ReadAsync);
@@ -122,11 +98,7 @@ public sealed class RegisterCommands
             var wanted = Complete(add.Record with { Name = MemberActs.Tidy(add.Record.Name) }, current);
             if (!add.Another && wanted.Born is { } born)
             {
-                var same = new List<(PersonId Id, string State)>();
-                await session.ReadAsync(new Query(SameName.With(Folded.Of(wanted.Name)), row =>
-                {
-                    if (row.DayOrNull(2) is { } first && MemberActs.IsSame(wanted.Name, born, row.Text(1), new KnownDay(first, (KnownPart)row.Int(3)))) same.Add((row.Person(0), row.Text(4)));
-                }));
+                var same = await RegisterEditStore.FindSameAsync(session, wanted.Name, born);
                 // a member, or somebody who was one, is met as he is; of a sympathiser the history goes on
                 if (same.FirstOrDefault(one => MemberStates.IsMember(one.State) || MemberStates.HasEnded(one.State)) is { Id: var there } && there != default)
                 {
@@ -138,32 +110,31 @@ public sealed class RegisterCommands
             act = add with { Record = wanted };
         }
         var history = act.Person == default ? [] : await HistoryAsync(session, act.Person, now);
-        string? open = null;
-        if (act.Person != default) await session.ReadAsync(new Query(OpenCaseOf.With(act.Person), row => open = row.Text(0)));
+        var open = act.Person == default ? null : await RegisterEditStore.OpenCaseAsync(session, act.Person);
         var facts = new MemberFacts(directory, now.Day, now, history, open, RegisterRows.CauseOf(number));
         var record = (act as AddMember)?.Record ?? facts.Record;
-        if (record is null) return (RegisterActResult.No(Problems.NotFound), null);
+        if (record is null) return (RegisterActResult.No(Refusals.NotFound), null);
         if (act.Person == by.Person && !proposes) return (RegisterActResult.No(OwnRecord), null);
         var cells = new[] { record.Cell, (act as MoveMember)?.To, (act as EditMember)?.Wanted.Cell }.OfType<OrganisationId>().Where(cell => directory.Find(cell) is not null).Distinct();
         foreach (var cell in cells)
             if (!(proposes ? RegisterRights.MayPropose(cell, by.Person, directory, now.Day) : RegisterRights.MayEditMembersOf(cell, by.Person, directory, now.Day))) return (RegisterActResult.No(cell == record.Cell ? Refusal.NotAllowed : OutOfReach(directory.Get(cell))), null);
         var decision = MemberActs.Decide(act, facts);
         if (decision.Refusal is { } refusal) return (RegisterActResult.No(refusal), null);
-        if (Leaves(act) && await IsUnderReviewAsync(session, act.Person)) return (RegisterActResult.No(Refusal.SpeakFirst), null);
+        if (Leaves(act) && await RegisterEditStore.IsUnderReviewAsync(session, act.Person)) return (RegisterActResult.No(Refusal.SpeakFirst), null);
         if (!write) return (new(null, decision.Detail, decision.Warnings, act.Person), null);
 
         var person = act.Person;
         var added = decision.Added;
         if (person == default)
         {
-            await session.ReadAsync(new Query(StepStatements.TakePersonId.With(), row => person = new PersonId(int.Parse(row.Text(0), CultureInfo.InvariantCulture))));
+            person = await RegisterEditStore.TakePersonIdAsync(session);
             added = [.. added.Select(row => row with { Record = row.Record with { Id = person } })];
         }
         var after = decision.Posts.IsEmpty && (directory.NameOf(person) is not { } name || added.IsEmpty || name == added[^1].Record.Name) ? null : directory.Replacing([], decision.Posts);
         var at = added.IsEmpty ? record.Cell : added[^1].Cell;
         await session.CommitAsync(
         [
-            .. RegisterRows.Of(history, added, directory, now), .. decision.Posts.Select(RegisterRows.Of), .. Routing(directory, after), .. proposal is { } followed ? [ProposalCommands.Accepting(followed, by, now)] : Array.Empty<Call>(),
+            .. RegisterRows.Of(history, added, directory, now), .. decision.Posts.Select(RegisterRows.Of), .. Routing(directory, after), .. proposal is { } followed ? [ProposalStore.Accepting(followed, by.Person, by.Name, now)] : Array.Empty<Call>(),
             AuditLog.Adding(number, now, by.Person, by.Name, act.Name, new(person, record.Name, Organisation: at, First: act.Since, Other: act.On?.ToString(), Reason: act.Why?.Trim(), Detail: decision.Detail.Vi), idempotency),
         ]);
         return (new(null, decision.Detail, decision.Warnings, person) { Changed = act is AddMember || MemberHistory.AsOf([.. history, .. added], now.Day, now) is not { } changed ? null : (record, changed) }, after);
@@ -172,29 +143,14 @@ public sealed class RegisterCommands
     /// <summary>Nobody is moved, and nobody's membership ends, past a case about him that is open; who has died has died.</summary>
     private static bool Leaves(MemberAct act) => act is MoveMember or EndMember { State: not MemberStates.Deceased } || act is EditMember edit && edit.Seen.Cell != edit.Wanted.Cell;
 
-    private static async Task<bool> IsUnderReviewAsync(ITransaction session, PersonId person)
-    {
-        var open = false;
-        await session.ReadAsync(new Query(StepStatements.ReadRestricted.With(person), _ => open = true));
-        return open;
-    }
-
     private async Task<(RegisterActResult, OrganisationDirectory?)> OrganisationAsync(
         ITransaction session, Viewer by, OrganisationAct act, ReferenceData current, int number, Idempotency? idempotency, bool write)
     {
         var (directory, now) = (current.Directory, clock.Now);
         var today = now.Day;
-        if (!May(act, by, directory, today)) return (RegisterActResult.No(directory.Find(act.Organisation) is null && act is not FoundOrganisation ? Problems.NotFound : Refusal.NotAllowed), null);
-        var (members, others, open, known) = (0, 0, 0, 0);
+        if (!May(act, by, directory, today)) return (RegisterActResult.No(directory.Find(act.Organisation) is null && act is not FoundOrganisation ? Refusals.NotFound : Refusal.NotAllowed), null);
         var from = act.Since is { } since && since > today ? since : today;
-        await session.ReadAsync(
-            new(OpenCasesAt.With(act.Organisation), row => (open, known) = ((int)row.Long(0), (int)row.Long(1))),
-            new(StepStatements.ReadRoll.With(act.Organisation, from), row =>
-            {
-                var one = MemberJson.Read(row.Text(0));
-                if (one.IsMember) members++;
-                else if (one.State is MemberStates.Applicant or MemberStates.Sympathiser) others++;
-            }));
+        var (members, others, open, known) = await RegisterEditStore.ContentsAsync(session, act.Organisation, from);
         var decision = OrganisationActs.Decide(act, new(directory, today, now, members, others, known));
         if (decision.Refusal is { } refusal) return (RegisterActResult.No(refusal), null);
         // nobody would have its case any more
@@ -234,21 +190,20 @@ public sealed class RegisterCommands
     }
 
     private IEnumerable<Call> Routing(OrganisationDirectory before, OrganisationDirectory? after) =>
-        after is null ? [] : [DefinitionStore.MoveVersion.With(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
+        after is null ? [] : [ReferenceDataCache.Invalidating(), .. RoutingChange.Between(before, clock.Today, after, clock.Today).Select(ReroutingStore.Adding)];
 
     /// <summary>"312 đảng viên, 7 hồ sơ đang mở chuyển theo; 2 việc đổi người nhận."</summary>
     private async Task<IEnumerable<Text>> TouchedAsync(OrganisationId moved, OrganisationDirectory after)
     {
         var current = register.Current;
         var path = current.Directory.PathAt(moved, clock.Today);
-        var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
-        var (members, cases) = (0, new List<CaseId>());
-        await store.ReadAsync(default, new(MembersBelow.With(path, end), row => members = (int)row.Long(0)), new(CasesBelow.With(path, end), row => cases.Add(row.Case(0))));
+        var members = await edits.CountMembersAsync(path);
+        var cases = await openCases.WithinAsync(path);
         if (members + cases.Count == 0) return [];
         var told = new Text($"{Written(members)} đảng viên, {Written(cases.Count)} hồ sơ đang mở chuyển theo", $"{Written(members)} members and {Written(cases.Count)} open cases go along");
         if (cases.Count > MostTried) return [new(told.Vi + "; việc đổi người nhận theo tổ chức mới.", told.En + "; work finds its people anew.")];
         var rerouted = 0;
-        foreach (var state in (await StoredCases.ReadAsync(queries => store.ReadAsync(default, queries), cases)).Values)
+        foreach (var state in (await openCases.StatesAsync(cases)).Values)
             if (current.Definitions.Find(state.DefinitionVersion) is { } definition
                 && await looks.TryAsync(state, new RerouteWork("–") { By = Actor.Clock }, current with { Directory = after }, definition) is Accepted accepted)
                 rerouted += accepted.Events.OfType<WorkItemAssigned>().Count(one => !one.Assignees.Select(who => who.Person).SequenceEqual(state.WorkItems[one.WorkItem].Assignees.Select(who => who.Person)));

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Organisations;
 using Procedures.Running;
+using Procedures.Steps;
 
 namespace Procedures.Api.Application.Register;
 
@@ -81,7 +81,7 @@ public sealed partial class RegisterForm(Func<string, string?> given)
     private DateOnly? Day(string field, DateOnly? otherwise = null)
     {
         if (Word(field) is not { } word) return given(field) is null ? otherwise : null;
-        if (PostedForm.ParseDate(word) is { } day) return day;
+        if (TypedDay.Read(word) is { } day) return day;
         errors[field] = [new("Đề nghị nhập ngày, ví dụ 05/02/2026.", "Give the day, e.g. 05/02/2026.")];
         return otherwise;
     }
@@ -96,7 +96,7 @@ public sealed partial class RegisterForm(Func<string, string?> given)
     private KnownDay? Known(string field, KnownDay? otherwise)
     {
         if (Word(field) is not { } word) return given(field) is null ? otherwise : null;
-        if (PostedForm.ParseDate(word) is { } day) return new(day);
+        if (TypedDay.Read(word) is { } day) return new(day);
         if (PartOfDay().Match(word) is { Success: true } part)
         {
             var year = int.Parse(part.Groups[2].Value, CultureInfo.InvariantCulture);

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Access;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Register;
 

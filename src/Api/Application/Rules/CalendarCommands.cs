@@ -11,19 +11,12 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Shows the calendars, says what a change would move, and enters it. An administrator changes the calendar of his own organisation and below.</summary>
-public sealed class CalendarCommands
+public sealed class CalendarCommands(CalendarStore store, ReferenceDataCache registers, CaseClock clock, RecountService recounts)
 {
     private const int Shown = 200;
 
     public static readonly Refusal NothingThere = new("not-found", "Không có dòng nào của ngày này để bỏ.", "There is no row of this day to take away.");
     public static readonly Refusal NotYours = new("not-allowed", "Đồng chí chỉ đổi được lịch của đơn vị mình và cấp dưới.", "You change the calendar of your own organisation and below only.");
-
-    private readonly CalendarStore store;
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
-    private readonly RecountService recounts;
-
-    internal CalendarCommands(CalendarStore store, ReferenceDataCache registers, CaseClock clock, RecountService recounts) => (this.store, this.registers, this.clock, this.recounts) = (store, registers, clock, recounts);
 
     /// <summary>A year as it counts for an organisation; null for an unknown one.</summary>
     public async Task<CalendarView?> YearAsync(Viewer viewer, int year, int? organisation, Language language, CancellationToken cancel = default)

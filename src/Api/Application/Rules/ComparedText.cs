@@ -8,7 +8,7 @@ public sealed record ComparedLine(int? Number, string Text, LineChange Change);
 public enum LineChange { None, Gone, New }
 
 /// <summary>Two long texts, line by line. Lines far from any change are left out.</summary>
-internal static class ComparedText
+public static class ComparedText
 {
     private const int Around = 2;
 

@@ -2,10 +2,8 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Own;
@@ -16,7 +14,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Enters what an office writes over what comes with the program. An entry, its line in the protocol and the register's new version are one commit; then running deadlines follow.</summary>
-public sealed class OverrideCommands
+public sealed class OverrideCommands(IDatabase database, ReferenceDataCache registers, CaseClock clock, OverrideRecounts following)
 {
     public const string Entered = "own-entered", BackToShipped = "own-shipped";
     private const int YearsAhead = 5, Longest = 300;
@@ -25,16 +23,9 @@ public sealed class OverrideCommands
     private static readonly Refusal Same = new("nothing-new", "Nội dung này đang có hiệu lực vào ngày đó rồi.", "This is what holds on that day already.");
     private static readonly Refusal NothingShipped = new("nothing-shipped", "Mục này do đơn vị tự thêm, không có bản kèm hệ thống để trở về.", "The office made this itself: nothing came with the program.");
 
-    private readonly IStore store;
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
-    private readonly OverrideRecounts following;
-
-    internal OverrideCommands(IStore store, ReferenceDataCache registers, CaseClock clock, OverrideRecounts following) => (this.store, this.registers, this.clock, this.following) = (store, registers, clock, following);
-
     /// <summary>The form of a thing as it is to be changed on a day, filled in with what holds then.</summary>
     /// <param name="variant">of a new thing</param>
-    internal (ImmutableArray<Field> Fields, JsonElement? Filled)? Form(OwnKind kind, string? key, string variant, DateOnly from)
+    public (ImmutableArray<Field> Fields, JsonElement? Filled)? Form(OwnKind kind, string? key, string variant, DateOnly from)
     {
         var look = registers.Current.Look(clock.Today);
         if (key is null) return kind.New is null ? null : (kind.Form(variant, null, look), null);
@@ -50,7 +41,7 @@ public sealed class OverrideCommands
         if (!viewer.KeepsRules()) return (null, Refusal.NotAllowed);
         var look = registers.Current.Look(clock.Today);
         var thing = key is null ? null : look.Find(kind, key);
-        if (key is null ? kind.New is null : thing is null) return (null, Problems.NotFound);
+        if (key is null ? kind.New is null : thing is null) return (null, Refusals.NotFound);
         var errors = new Dictionary<string, ImmutableArray<Text>>();
         if (Day(request.From) is not { } from) return (null, Refusal.At("from", "invalid", new("Đề nghị nhập ngày bắt đầu có hiệu lực, ví dụ 01/09/2026.", "Give the first day on which it holds, e.g. 01/09/2026.")));
         if (from > clock.Today.AddYears(YearsAhead)) Wrong("from", $"Chỉ nhập được đến {YearsAhead} năm sau hôm nay.", $"Up to {YearsAhead} years ahead.");
@@ -96,7 +87,7 @@ public sealed class OverrideCommands
     public async Task<(string? Key, Refusal? Refusal)> EnterAsync(Viewer viewer, string kind, string? key, string variant, OverrideRequest request, CancellationToken cancel = default)
     {
         await registers.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } known) return (null, Problems.NotFound);
+        if (OwnKinds.Find(kind) is not { } known) return (null, Refusals.NotFound);
         var (entry, refusal) = Read(viewer, known, key, variant, request);
         if (entry is null) return (null, refusal);
         var refused = await AddAsync(viewer, [entry], request.Seen, cancel);
@@ -109,7 +100,7 @@ public sealed class OverrideCommands
         if (!viewer.KeepsRules()) return Refusal.NotAllowed;
         await registers.RefreshAsync(cancel);
         var look = registers.Current.Look(clock.Today);
-        if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing || thing.Standing.FirstOrDefault(one => one.Number == entry) is not { } kept) return Problems.NotFound;
+        if (OwnKinds.Find(kind) is not { } known || look.Find(known, key) is not { } thing || thing.Standing.FirstOrDefault(one => one.Number == entry) is not { } kept) return Refusals.NotFound;
         return await AddAsync(viewer, [kept with { Over = thing.ShippedAsJson, ByName = viewer.Name, At = clock.Now }], entry, cancel);
     }
 
@@ -117,7 +108,7 @@ public sealed class OverrideCommands
     /// <param name="seen">the last entry about the first of them that the writer knew; null: he did not look</param>
     internal async Task<Refusal?> AddAsync(Viewer viewer, IReadOnlyList<OwnEntry> entries, int? seen, CancellationToken cancel)
     {
-        var refusal = await store.RunAsync<Refusal?>(async session =>
+        var refusal = await database.RunAsync<Refusal?>(async session =>
         {
             // whoever else enters something waits here, and sees this
             var number = await AuditLog.NextAsync(session, entries.Count);
@@ -127,7 +118,7 @@ public sealed class OverrideCommands
             layer = layer.With(later);
             if (seen is { } known && layer.Entries.LastOrDefault(one => one.Kind == entries[0].Kind && one.Key == entries[0].Key)?.Number is { } last && last != known) return Meanwhile;
             var numbered = entries.Select((entry, at) => entry with { Number = layer.Last + 1 + at }).ToArray();
-            await session.CommitAsync([.. numbered.SelectMany((entry, at) => new[] { OverrideStore.Adding(entry, viewer.Person), AuditLog.Adding(number + at, clock.Now, viewer.Person, viewer.Name, ActOf(entry), Told(entry)) }), DefinitionStore.MoveVersion.With()]);
+            await session.CommitAsync([.. numbered.SelectMany((entry, at) => new[] { OverrideStore.Adding(entry, viewer.Person), AuditLog.Adding(number + at, clock.Now, viewer.Person, viewer.Name, ActOf(entry), Told(entry)) }), ReferenceDataCache.Invalidating()]);
             return null;
         }, alone: true, cancel);
         if (refusal is not null) return refusal;

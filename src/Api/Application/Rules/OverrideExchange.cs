@@ -17,7 +17,7 @@ namespace Procedures.Api.Application.Rules;
 public sealed record OverrideLineView(int Id, string Kind, string Key, string Name, DateOnly From, DateOnly? To, string? Words, string? Now, bool Known, string? Replaces, string? Fault);
 
 /// <summary>Hands what an office wrote to another installation as one file, and takes such a file, or files of the program that were changed by hand.</summary>
-public sealed class OverrideExchange
+public sealed class OverrideExchange(ReferenceDataCache registers, CaseClock clock, OverrideCommands acts)
 {
     /// <summary>More than all templates and rules together, and what a form carries.</summary>
     public const int MostBytes = 3 * 1024 * 1024;
@@ -25,17 +25,11 @@ public sealed class OverrideExchange
     private static readonly Refusal Unreadable = new("unreadable-file", "Tệp này không phải tệp quy định: cần tệp đã xuất ở trang này, hoặc tệp trong thư mục workflows/rules, workflows/templates.", "This is no file of rules: take one that was exported here, or one of workflows/rules or workflows/templates.");
     private static readonly Refusal NothingChosen = new("nothing-chosen", "Đề nghị chọn ít nhất một dòng.", "Choose one line at least.");
 
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
-    private readonly OverrideCommands acts;
-
-    internal OverrideExchange(ReferenceDataCache registers, CaseClock clock, OverrideCommands acts) => (this.registers, this.clock, this.acts) = (registers, clock, acts);
-
     /// <summary>Everything that the office wrote, as one file.</summary>
-    public IResult AsFile()
+    public (byte[] Content, string Name) AsFile()
     {
         var register = registers.Current;
-        return Results.File(Encoding.UTF8.GetBytes(OwnFile.Write(register.Own, register.Directory.NameOf(register.Directory.Root), clock.Today)), "application/json", $"quy-dinh-{clock.Today:yyyy-MM-dd}.json");
+        return (Encoding.UTF8.GetBytes(OwnFile.Write(register.Own, register.Directory.NameOf(register.Directory.Root), clock.Today)), $"quy-dinh-{clock.Today:yyyy-MM-dd}.json");
     }
 
     /// <summary>What a file would bring; nothing is written.</summary>

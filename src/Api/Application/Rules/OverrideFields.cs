@@ -8,7 +8,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>The form of a thing as pages and the API show the forms of steps.</summary>
-internal static class OverrideFields
+public static class OverrideFields
 {
     public static IReadOnlyList<FieldView> Of(ImmutableArray<Field> fields, JsonElement? filled, ViewContext context) =>
         FieldViews.Of(fields, FormSources.None with { Values = filled, Shown = field => OwnForm.Shows(field, fields, filled) }, context);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Checks;
@@ -11,23 +10,15 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Says what an entry would do before it is made: what holds then and what after it, the open cases and deadlines that it reaches, and what the checks would find in the procedures that use it.</summary>
-public sealed class OverridePreviews
+public sealed class OverridePreviews(ReferenceDataCache registers, CaseClock clock, OverrideCommands acts, OverrideUses uses, OverrideImpactStore reach)
 {
     private const int Shown = 50, MostMoves = 200;
-
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
-    private readonly OverrideCommands acts;
-    private readonly OverrideUses uses;
-    private readonly OverrideImpactStore reach;
-
-    internal OverridePreviews(ReferenceDataCache registers, CaseClock clock, OverrideCommands acts, OverrideUses uses, OverrideImpactStore reach) => (this.registers, this.clock, this.acts, this.uses, this.reach) = (registers, clock, acts, uses, reach);
 
     /// <param name="key">null: something new</param>
     public async Task<(OverridePreview? Preview, Refusal? Refusal)> OfAsync(Viewer viewer, string kind, string? key, string variant, OverrideRequest request, Language language, CancellationToken cancel = default)
     {
         var register = await registers.RefreshAsync(cancel);
-        if (OwnKinds.Find(kind) is not { } known) return (null, Problems.NotFound);
+        if (OwnKinds.Find(kind) is not { } known) return (null, Refusals.NotFound);
         var (entry, refusal) = acts.Read(viewer, known, key, variant, request);
         if (entry is null) return (null, refusal);
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
+using Procedures.Mails;
 using Procedures.Own;
 using Procedures.Rules;
 
@@ -21,15 +21,9 @@ public sealed record OverrideFilter(string? Kind = null, string? Query = null, s
 }
 
 /// <summary>Shows what an office may write over: what holds, since when, by which document, who entered it, and where it is used.</summary>
-public sealed class OverrideQueries
+public sealed class OverrideQueries(ReferenceDataCache registers, OverrideUses uses, OverrideImpactStore reach)
 {
     private const int Size = 50;
-
-    private readonly ReferenceDataCache registers;
-    private readonly OverrideUses uses;
-    private readonly OverrideImpactStore reach;
-
-    internal OverrideQueries(ReferenceDataCache registers, OverrideUses uses, OverrideImpactStore reach) => (this.registers, this.uses, this.reach) = (registers, uses, reach);
 
     public IReadOnlyList<OverrideKindView> Kinds(Language language)
     {
@@ -127,6 +121,9 @@ public sealed class OverrideQueries
     private static string? BasisOf(Stretch one) => one.Basis is { } basis ? $"{basis.Type}, {basis.Issuer}: {basis.Citation}" : null;
 
     internal static string StateOf(Confidence state) => state switch { Confidence.Confirmed => "confirmed", Confidence.Reported => "reported", Confidence.Assumed => "assumed" };
+
+    /// <summary>A mail as it comes with the program; null when there is none of that name.</summary>
+    public MailTemplate? ShippedMail(string key) => registers.Current.Shipped.Mails.GetValueOrDefault(key);
 }
 
 /// <summary>Something that both the office and a later release have changed.</summary>

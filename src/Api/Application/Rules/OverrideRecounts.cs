@@ -12,7 +12,7 @@ namespace Procedures.Api.Application.Rules;
 /// Counts the running deadlines again that a new rule reaches, each case a step of its own with a line in its history. How far it has come is a setting of the installation: whichever
 /// host goes on finds what is left, and a case that has been recounted gives the same day again.
 /// </summary>
-internal sealed class OverrideRecounts(IStore store, ReferenceDataCache registers, OverrideImpactStore reach, SettingStore settings, CaseRunner runner, CaseClock clock, ILogger<OverrideRecounts> log) : WorkBeside
+public sealed class OverrideRecounts(ReferenceDataCache registers, OverrideImpactStore reach, SettingStore settings, CaseRunner runner, CaseClock clock, ILogger<OverrideRecounts> log) : WorkBeside
 {
     private const string Followed = "own-followed";
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
@@ -71,7 +71,7 @@ internal sealed class OverrideRecounts(IStore store, ReferenceDataCache register
                 recounted++;
             }
         }
-        await store.WriteAsync([SettingStore.Setting(Followed, later[^1].entry.Number.ToString(CultureInfo.InvariantCulture))], cancel);
+        await settings.SetAsync(Followed, later[^1].entry.Number.ToString(CultureInfo.InvariantCulture), cancel);
         return recounted;
     }
 

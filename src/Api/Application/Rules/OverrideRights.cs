@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>Who may write over what comes with the program: the administrator, and the head of the provincial organisation board. Everybody may read it.</summary>
-internal static class OverrideRights
+public static class OverrideRights
 {
     public static bool KeepsRules(this Viewer viewer) => viewer.Administrator || viewer.HoldsAny([Roles.ProvincialOrganisationHead]);
 }

@@ -9,14 +9,14 @@ using Procedures.Own;
 namespace Procedures.Api.Application.Rules;
 
 /// <summary>A procedure and the places of its drawing that use a thing.</summary>
-internal sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Places)
+public sealed record UsingProcedure(Drawing Drawing, ImmutableArray<UsedAt> Places)
 {
     public Definition Definition => Drawing.Definition;
     public IEnumerable<string> Steps => Places.Select(place => place.Node).OfType<string>().Distinct();
 }
 
 /// <summary>Where the procedures in force, also those that wait for an order to be switched on, use what an office may write over. Read again when one of them, or the office's own layer, has changed.</summary>
-internal sealed class OverrideUses(ReferenceDataCache registers, DefinitionVersionStore versions)
+public sealed class OverrideUses(ReferenceDataCache registers, DefinitionVersionStore versions)
 {
     private sealed record Known(string Of, ImmutableArray<Drawing> Drawings, ConcurrentDictionary<(OwnKind Kind, string Key), ImmutableArray<UsingProcedure>> Uses);
 

@@ -9,20 +9,12 @@ namespace Procedures.Api.Application.Rules;
 /// Carries a calendar's change into the cases: block by block, each case a step of its own with a line in its history. What has been recounted gives the
 /// same day again and is left alone, so that it may be run twice, by several hosts at once, or go on after a host has died.
 /// </summary>
-public sealed class Recounts : IDisposable
+public sealed class Recounts(CalendarStore store, ReferenceDataCache registers, CaseRunner runner, CaseClock clock, ILogger<Recounts> log) : IDisposable
 {
     private const int Block = 100;
     private const int AtOnce = 8;
 
-    private readonly CalendarStore store;
-    private readonly ReferenceDataCache registers;
-    private readonly CaseRunner runner;
-    private readonly CaseClock clock;
-    private readonly ILogger<Recounts> log;
     private readonly SemaphoreSlim oneAtATime = new(1);
-
-    internal Recounts(CalendarStore store, ReferenceDataCache registers, CaseRunner runner, CaseClock clock, ILogger<Recounts> log) =>
-        (this.store, this.registers, this.runner, this.clock, this.log) = (store, registers, runner, clock, log);
 
     /// <summary>Carries out every change that is not done yet; answers how many cases were recounted.</summary>
     public async Task<int> RunAsync(CancellationToken cancel = default)
@@ -81,7 +73,7 @@ public sealed class Recounts : IDisposable
 }
 
 /// <summary>Starts recounts as soon as a change is entered, and those that an earlier run of the host left undone.</summary>
-internal sealed class RecountService(Recounts recounts, ILogger<RecountService> log) : WorkBeside
+public sealed class RecountService(Recounts recounts, ILogger<RecountService> log) : WorkBeside
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 

@@ -9,14 +9,8 @@ namespace Procedures.Api.Application.Setup;
 public sealed record MailTrialView(string Address, bool Sent, string Answer);
 
 /// <summary>One mail to the administrator's own address, to see whether mails go out.</summary>
-public sealed class MailTrial
+public sealed class MailTrial(AccessMails mails, IMailTransport transport, AccountStore accounts)
 {
-    private readonly AccessMails mails;
-    private readonly IMailTransport transport;
-    private readonly AccountStore accounts;
-
-    internal MailTrial(AccessMails mails, IMailTransport transport, AccountStore accounts) => (this.mails, this.transport, this.accounts) = (mails, transport, accounts);
-
     public bool IsConfigured => transport.IsConfigured;
 
     public async Task<string?> AddressOfAsync(Viewer viewer) => (await accounts.OfAsync(viewer.Person))?.Email;

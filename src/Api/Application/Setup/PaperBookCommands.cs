@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Papers;
@@ -21,17 +19,11 @@ namespace Procedures.Api.Application.Setup;
 public sealed record PaperBookView(string Series, string Papers, int Last, string Next);
 
 /// <summary>An office that begins in the middle of a term or a year says which numbers it has used already; its papers go on from there.</summary>
-public sealed class PaperBookCommands
+public sealed class PaperBookCommands(IDatabase database, ReferenceDataCache register, CaseClock clock)
 {
     private const int Most = 99_999;
     /// <summary>What a number of the issuer's own series is called where only a circle may know what stands under it.</summary>
     internal static readonly Text Restricted = new("Văn bản hạn chế", "Restricted paper");
-
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-
-    internal PaperBookCommands(IStore store, ReferenceDataCache register, CaseClock clock) => (this.store, this.register, this.clock) = (store, register, clock);
 
     /// <summary>The series of an organisation's papers; null where there is none such.</summary>
     public async Task<IReadOnlyList<PaperBookView>?> ListAsync(OrganisationId issuer, Language language)
@@ -50,9 +42,9 @@ public sealed class PaperBookCommands
     public async Task<Refusal?> SetAsync(ActingUser by, OrganisationId issuer, IReadOnlyDictionary<string, int> last)
     {
         if (!by.Administrator) return Refusal.NotAllowed;
-        if (register.Current.Directory.Find(issuer) is not { } organisation) return Problems.NotFound;
+        if (register.Current.Directory.Find(issuer) is not { } organisation) return Refusals.NotFound;
         var known = SeriesOf(issuer).Select(series => series.Key).ToHashSet();
-        return await store.RunAsync<Refusal?>(async session =>
+        return await database.RunAsync<Refusal?>(async session =>
         {
             var number = await AuditLog.NextAsync(session, 0);
             var calls = new List<Call>();
@@ -78,7 +70,7 @@ public sealed class PaperBookCommands
         }, alone: true);
     }
 
-    private Task Read(Query[] queries) => store.ReadAsync(default, queries);
+    private Task Read(Query[] queries) => database.ReadAsync(default, queries);
 
     /// <summary>Papers of the procedures in force that a cell, or a committee, numbers.</summary>
     internal IEnumerable<IGrouping<string, Text>> SeriesOf(OrganisationId issuer)

@@ -1,9 +1,7 @@
 using Procedures.Api.Application.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
@@ -24,14 +22,14 @@ public sealed class SwitchCommands
     private static readonly Refusal NoKey = new("no-backup-key", "Máy chủ chưa có khóa mã hóa bản sao lưu (Backup:Key) nên chưa bật được quy trình có hồ sơ hạn chế. Đề nghị người quản trị máy chủ đặt khóa trước.",
         "The server has no key for its backups (Backup:Key), so a procedure with restricted cases cannot be switched on. Set the key first.");
 
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly ReferenceDataCache register;
     private readonly CaseClock clock;
     private readonly bool lacksBackupKey;
 
-    internal SwitchCommands(IStore store, ReferenceDataCache register, CaseClock clock, BackupKey key, DemoMode demo)
+    public SwitchCommands(IDatabase database, ReferenceDataCache register, CaseClock clock, BackupKey key, DemoMode demo)
     {
-        (this.store, this.register, this.clock) = (store, register, clock);
+        (this.database, this.register, this.clock) = (database, register, clock);
         // a demo has no secrets, and no nightly backup that would fail
         lacksBackupKey = !key.IsSet && !demo.On;
     }
@@ -52,7 +50,7 @@ public sealed class SwitchCommands
         if (date is not { } on) return Refusal.At("date", "invalid", new("Đề nghị ghi ngày quyết định, ví dụ 05/02/2026.", "Give the date of the decision, e.g. 05/02/2026."));
         if (on > clock.Today) return Refusal.At("date", "invalid", new($"Ngày {on:dd/MM/yyyy} ở sau hôm nay ({clock.Today:dd/MM/yyyy}).", $"{on:dd/MM/yyyy} is after today ({clock.Today:dd/MM/yyyy})."));
         var order = new SwitchOrder(number.Trim(), on);
-        var refusal = await store.RunAsync<Refusal?>(async session =>
+        var refusal = await database.RunAsync<Refusal?>(async session =>
         {
             string[] asked = [.. procedures.Distinct().Order(StringComparer.Ordinal)];
             var first = await AuditLog.NextAsync(session, asked.Length);
@@ -61,7 +59,7 @@ public sealed class SwitchCommands
             var calls = new List<Call>();
             foreach (var (at, procedure) in asked.Index())
             {
-                if (!switches.TryGetValue(procedure, out var before) || register.Current.Definitions.LatestDrawn(procedure) is not { } definition) return Problems.NotFound;
+                if (!switches.TryGetValue(procedure, out var before) || register.Current.Definitions.LatestDrawn(procedure) is not { } definition) return Refusals.NotFound;
                 // a backup with restricted cases in it is encrypted or is not made
                 if (definition.Class.IsNeedToKnow() && lacksBackupKey) return NoKey;
                 if (before is not null)
@@ -69,7 +67,7 @@ public sealed class SwitchCommands
                 calls.Add(SwitchStore.Setting(procedure, order));
                 calls.Add(AuditLog.Adding(first + at, clock.Now, by.Person, by.Name, "procedure-switched-on", new(First: on, Other: definition.Name.Vi, Detail: order.Number)));
             }
-            await session.CommitAsync([.. calls, DefinitionStore.MoveVersion.With()]);
+            await session.CommitAsync([.. calls, ReferenceDataCache.Invalidating()]);
             return null;
         }, alone: true);
         await register.RefreshAsync();

@@ -6,7 +6,7 @@ using Procedures.Api.Storage.Running;
 namespace Procedures.Api.Application.Timers;
 
 /// <summary>Goes from one due instant to the next, so that everything happens on its own day, in order; then sends what has been written.</summary>
-internal sealed class ClockAdvance(IStore store, CaseClock clock, SettingStore settings, DueDeadlineStore deadlines, Rerouting rerouting, DailyOpenings openings, MorningMails mornings, DueWork work, IEnumerable<IPassingDays> others, OutboxSender outbox) : IClockAdvance, IDisposable
+internal sealed class ClockAdvance(IDatabase database, CaseClock clock, SettingStore settings, DueDeadlineStore deadlines, Rerouting rerouting, DailyOpenings openings, MorningMails mornings, DueWork work, IEnumerable<IPassingDays> others, OutboxSender outbox) : IClockAdvance, IDisposable
 {
     // what was now when somebody asked is a little past when it comes to be done
     private static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
@@ -22,7 +22,7 @@ internal sealed class ClockAdvance(IStore store, CaseClock clock, SettingStore s
         try
         {
             var (run, sent) = (DueRun.Nothing, OutboxRun.Nothing);
-            store.Hurry(true);
+            database.Hurry(true);
             try
             {
                 // what began before the clock moves belongs to the day that it leaves
@@ -38,7 +38,7 @@ internal sealed class ClockAdvance(IStore store, CaseClock clock, SettingStore s
             }
             finally
             {
-                store.Hurry(false);
+                database.Hurry(false);
             }
             await MoveAsync(to, cancel);
             sent += await outbox.SendDueAsync(cancel);

@@ -7,16 +7,10 @@ namespace Procedures.Api.Application.Timers;
 /// Seals every night what was written down until midnight. It waits an hour, so that a step begun before midnight has long been written. The seal goes into
 /// the log, which is kept outside the database.
 /// </summary>
-public sealed class DailyAnchor
+public sealed class DailyAnchor(AnchorStore anchors, ScheduleStore schedules, ILogger<DailyAnchor> log)
 {
     internal const string Schedule = "daily-anchor";
     private static readonly TimeSpan Settled = TimeSpan.FromHours(1);
-
-    private readonly AnchorStore anchors;
-    private readonly ScheduleStore schedules;
-    private readonly ILogger<DailyAnchor> log;
-
-    internal DailyAnchor(AnchorStore anchors, ScheduleStore schedules, ILogger<DailyAnchor> log) => (this.anchors, this.schedules, this.log) = (anchors, schedules, log);
 
     /// <summary>When it is next; null before the first time, which is at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);

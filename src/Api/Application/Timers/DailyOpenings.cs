@@ -18,25 +18,12 @@ namespace Procedures.Api.Application.Timers;
 /// holds and whose day has come, once per member and the values that the procedure names. Who was imported, or whose day passed while the host was down,
 /// is found like everybody else. What recurs is opened by <see cref="PeriodOpenings"/>. Before a procedure's first day (<see cref="FirstDayStore"/>), and without one, it opens nothing.
 /// </summary>
-public sealed class DailyOpenings
+public sealed class DailyOpenings(IDatabase database, CaseRunner runner, ReferenceDataCache registers, DueWorkStore reads, ScheduleStore schedules, FirstDayStore firstDays, PeriodOpenings periods, Suggesting suggesting, ILogger<DailyOpenings> log)
 {
     internal const string Schedule = "daily-openings";
     private const int Block = 500;
     private static readonly TimeSpan Morning = TimeSpan.FromHours(6);
     private static readonly JsonElement NothingGiven = JsonSerializer.SerializeToElement(new { });
-
-    private readonly IStore store;
-    private readonly CaseRunner runner;
-    private readonly ReferenceDataCache registers;
-    private readonly DueWorkStore reads;
-    private readonly ScheduleStore schedules;
-    private readonly FirstDayStore firstDays;
-    private readonly PeriodOpenings periods;
-    private readonly Suggesting suggesting;
-    private readonly ILogger<DailyOpenings> log;
-
-    internal DailyOpenings(IStore store, CaseRunner runner, ReferenceDataCache registers, DueWorkStore reads, ScheduleStore schedules, FirstDayStore firstDays, PeriodOpenings periods, Suggesting suggesting, ILogger<DailyOpenings> log) =>
-        (this.store, this.runner, this.registers, this.reads, this.schedules, this.firstDays, this.periods, this.suggesting, this.log) = (store, runner, registers, reads, schedules, firstDays, periods, suggesting, log);
 
     /// <summary>When it is next; null before the first time, which is at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
@@ -56,7 +43,7 @@ public sealed class DailyOpenings
         }
         // nobody is surprised by what he may leave undone: these need no first day
         foreach (var definition in register.Definitions.Published.Where(one => one.Start.Openings.Any(opening => opening.Suggest is not null))) await suggesting.RunAsync(definition, now, cancel);
-        if (opened >= Block) await store.MeasureAsync(cancel);
+        if (opened >= Block) await database.MeasureAsync(cancel);
         // Only now: a host that dies before does it again, and the keys in the database keep it from opening anything twice.
         var today = Instant.StartOf(now.Day) + Morning;
         var next = now < today ? today : Instant.StartOf(now.Day.AddDays(1)) + Morning;

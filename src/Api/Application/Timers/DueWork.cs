@@ -19,23 +19,11 @@ public sealed record DueRun(int Deadlines, int Reminders, int Opened, int Rerout
 /// Acts on everything that fell due. The tables are the truth: it may be called late, twice, or by several hosts at once, and each deadline is acted
 /// on once.
 /// </summary>
-public sealed class DueWork
+public sealed class DueWork(CaseRunner runner, DueDeadlineStore deadlines, Rerouting rerouting, DailyOpenings openings, MorningMails digests, DailyAnchor anchor, NightlyCount count, ILogger<DueWork> log)
 {
     private const int InHand = 1_000;
     // enough to keep the disk busy, few enough that people's own steps get through
     private const int AtOnce = 8;
-
-    private readonly CaseRunner runner;
-    private readonly DueDeadlineStore deadlines;
-    private readonly Rerouting rerouting;
-    private readonly DailyOpenings openings;
-    private readonly MorningMails digests;
-    private readonly DailyAnchor anchor;
-    private readonly NightlyCount count;
-    private readonly ILogger<DueWork> log;
-
-    internal DueWork(CaseRunner runner, DueDeadlineStore deadlines, Rerouting rerouting, DailyOpenings openings, MorningMails digests, DailyAnchor anchor, NightlyCount count, ILogger<DueWork> log) =>
-        (this.runner, this.deadlines, this.rerouting, this.openings, this.digests, this.anchor, this.count, this.log) = (runner, deadlines, rerouting, openings, digests, anchor, count, log);
 
     /// <summary>Runs all that is due by <paramref name="now"/> (case time) in the order of a day, until nothing is left: for a clock that is moved.</summary>
     public async Task<DueRun> RunDueAsync(Instant now, CancellationToken cancel = default)

@@ -1,7 +1,7 @@
 namespace Procedures.Api.Application.Timers;
 
 /// <summary>What another room does as days pass. Where the clock runs by itself that room looks after it; whoever moves the clock lets each day have it.</summary>
-internal interface IPassingDays
+public interface IPassingDays
 {
     /// <summary>The next moment at which the clock has to stop for it; null: nothing is to be done.</summary>
     Task<Instant?> NextAsync(Instant after, CancellationToken cancel = default);

@@ -15,7 +15,7 @@ namespace Procedures.Api.Application.Timers;
 /// Opens the cases of a period for every organisation or member in scope, in blocks. Each is written with the key of its occasion: a host that dies in the middle leaves
 /// whole blocks behind, and the next run opens the others.
 /// </summary>
-internal sealed class PeriodOpenings(IStore store, CaseRunner runner, ReferenceDataCache registers, DueWorkStore members, OpeningStore reads, ILogger<PeriodOpenings> log)
+public sealed class PeriodOpenings(IDatabase database, CaseRunner runner, ReferenceDataCache registers, DueWorkStore members, OpeningStore reads, ILogger<PeriodOpenings> log)
 {
     // small: officials are at work on the morning on which thousands of meetings open, and each of their steps waits for a block
     private const int Block = 8;
@@ -50,7 +50,7 @@ internal sealed class PeriodOpenings(IStore store, CaseRunner runner, ReferenceD
     private async IAsyncEnumerable<OpenCase> DueAsync(Definition definition, DateOnly since, Instant now, Dictionary<FactKey, object?> noted, [EnumeratorCancellation] CancellationToken cancel)
     {
         var register = await registers.RefreshAsync(cancel);
-        var loader = new FactLoader(queries => store.ReadAsync(cancel, queries), now);
+        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
         if (Own(definition).Any(opening => opening.OfOrganisations))
         {
             var had = await HadAsync(definition, ofOrganisations: true, register, now, cancel);

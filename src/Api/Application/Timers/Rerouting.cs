@@ -1,4 +1,4 @@
-using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Timers;
 /// ended, a tree that is another today. Besides, right after every change that an administrator makes. It may be called late, twice or by several hosts:
 /// a case gets an entry only when its work goes to somebody else.
 /// </summary>
-public sealed class Rerouting : IDisposable
+public sealed class Rerouting(CaseRunner runner, ReferenceDataCache registers, ReroutingStore pending, ScheduleStore schedules, UnitPathStore paths, CaseClock clock, ILogger<Rerouting> log) : IWorkRouter, IDisposable
 {
     internal const string Schedule = "rerouting";
     internal const int Block = 500;
@@ -24,17 +24,7 @@ public sealed class Rerouting : IDisposable
     private static readonly TimeSpan Early = TimeSpan.FromHours(5);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    private readonly CaseRunner runner;
-    private readonly ReferenceDataCache registers;
-    private readonly ReroutingStore pending;
-    private readonly ScheduleStore schedules;
-    private readonly UnitPathStore paths;
-    private readonly CaseClock clock;
-    private readonly ILogger<Rerouting> log;
     private readonly SemaphoreSlim oneAtATime = new(1);
-
-    internal Rerouting(CaseRunner runner, ReferenceDataCache registers, ReroutingStore pending, ScheduleStore schedules, UnitPathStore paths, CaseClock clock, ILogger<Rerouting> log) =>
-        (this.runner, this.registers, this.pending, this.schedules, this.paths, this.clock, this.log) = (runner, registers, pending, schedules, paths, clock, log);
 
     /// <summary>When the next day's routing is due; null before the first time, which is at once.</summary>
     public Task<Instant?> NextAsync(CancellationToken cancel = default) => schedules.NextDueAsync(Schedule, cancel);
@@ -130,7 +120,7 @@ public sealed class Rerouting : IDisposable
             foreach (var one in block) written += await FollowAsync([one], cancel);
             return written;
         }
-        catch (Exception e) when (e is not OperationCanceledException && Faults.RefusalOf(e) == Problems.Unexpected)
+        catch (Exception e) when (e is not OperationCanceledException && !DatabaseFaults.IsAway(e))
 #pragma warning restore CA1031
         {
             log.LogError(e, "The work of case {Case} could not be routed again.", block[0].Case);

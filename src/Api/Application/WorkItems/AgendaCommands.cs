@@ -1,9 +1,7 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
-using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
@@ -49,7 +48,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
     public static CompleteRequest Of(CompleteManyRequest many, BulkCompletionItem item) => new(item.Outcome ?? many.Outcome, Over(many.Data, item.Data), item.Dossier, item.Comment ?? many.Comment, null, item.Version) { OnSheet = true };
 
     /// <summary>The fields of one, over those of the other.</summary>
-    internal static JsonElement? Over(JsonElement? shared, JsonElement? own)
+    public static JsonElement? Over(JsonElement? shared, JsonElement? own)
     {
         if (own is not { ValueKind: JsonValueKind.Object } mine) return shared;
         if (shared is not { ValueKind: JsonValueKind.Object } all) return own;
@@ -63,7 +62,7 @@ public sealed class BulkCommands(WorkItemCommands acts)
         var rows = new List<BulkRowView>(items.Count);
         for (var at = 0; at < items.Count; at++)
         {
-            var result = WorkItemKey.TryParse(items[at], out var key) ? await act(key, at, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" }) : ActResult.No(Problems.NotFound);
+            var result = WorkItemKey.TryParse(items[at], out var key) ? await act(key, at, idempotency is null ? null : idempotency with { Key = $"{idempotency.Key} {key}" }) : ActResult.No(Refusals.NotFound);
             rows.Add(new(items[at], result.IsDone, result.Refusal?.Code, result.Refusal?.Sentence.In(language),
                 result.Refusal?.Errors.ToDictionary(error => error.Key, error => (IReadOnlyList<string>)[.. error.Value.Select(sentence => sentence.In(language))])));
         }

@@ -33,11 +33,11 @@ public sealed record BulkCompletionView(
     public IReadOnlyList<BulkLineView> Lines { get; init { field = value; places = null; } } = [.. Rows.Select(row => new BulkLineView([row]))];
 
     /// <summary>What can be answered for all rows at one tap.</summary>
-    internal IReadOnlyList<string> Same => [.. Lines.Where(line => line is { IsOpen: true, IsAlone: false })
+    public IReadOnlyList<string> Same => [.. Lines.Where(line => line is { IsOpen: true, IsAlone: false })
         .SelectMany(line => (line.Item!.Together?.Same ?? []).Where(same => same.Set.EnumerateObject().Any(answer => HasPlace(line, answer.Name)))).Select(same => same.Label).Distinct()];
 
     /// <summary>Whether a row can be answered there: rows and files have no room on a sheet.</summary>
-    internal bool HasPlace(BulkLineView line, string field) => Own.Any(own => own.Id == field) || line.More.Any(more => more.Id == field);
+    public bool HasPlace(BulkLineView line, string field) => Own.Any(own => own.Id == field) || line.More.Any(more => more.Id == field);
 
     private Dictionary<WorkItemKey, BulkLineView>? places;
 

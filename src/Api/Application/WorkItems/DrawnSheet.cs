@@ -21,7 +21,7 @@ public sealed record SharedRowView(string Key, IReadOnlyList<string> Header, IRe
     /// <summary>Why somebody should look at it before it is done with the others.</summary>
     public IReadOnlyList<RowMarkView> Marks { get; init; } = [];
     /// <summary>How it counts among those of whom only so many may have a grade.</summary>
-    [JsonIgnore] internal OfferedQuota? Quota { get; init; }
+    [JsonIgnore] public OfferedQuota? Quota { get; init; }
 }
 
 /// <param name="Set">values by field</param>

@@ -9,7 +9,7 @@ namespace Procedures.Api.Application.WorkItems;
 /// What somebody has typed so far: the form's fields, and beside them the outcome, the step to return to, the comment and the dossier lines, kept under
 /// names that no field can have. <c>Version</c> is the draft's own; <c>ItemVersion</c> that of the work item it was typed for.
 /// </summary>
-internal sealed record FormDraft(JsonElement Data, string? Outcome, string? ReturnTo, string? Comment, int Version, int ItemVersion)
+public sealed record FormDraft(JsonElement Data, string? Outcome, string? ReturnTo, string? Comment, int Version, int ItemVersion)
 {
     private const string OutcomeKey = "$outcome", ReturnToKey = "$returnTo", CommentKey = "$comment", DossierKey = "$dossier", ItemKey = "$item";
 

@@ -1,8 +1,6 @@
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Secrecy;
+using Procedures.Api.Storage.Cases;
 using Procedures.Organisations;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.WorkItems;
 
@@ -10,14 +8,8 @@ namespace Procedures.Api.Application.WorkItems;
 /// Whom a later step of the case will touch, said before anybody decides: members by their new cell, posts, organisations, and what is open in a cell that ends. Of cases that only
 /// their circle knows nobody learns a number.
 /// </summary>
-public sealed class ImpactPreview
+public sealed class ImpactPreview(OpenCaseStore openCases)
 {
-    private readonly IStore store;
-
-    internal ImpactPreview(IStore store) => this.store = store;
-
-    private static readonly Statement ReadOpen = new($"select count(*), count(parent) from cases where organisation = $1 and status in ('running', 'suspended') and {ByClass.Open}", Int);
-
     internal async Task<IReadOnlyList<string>> OfAsync(IReadOnlyList<RegisterEffect> effects, ViewContext context)
     {
         if (effects.Count == 0) return [];
@@ -39,8 +31,7 @@ public sealed class ImpactPreview
 
     private async Task<IEnumerable<Text>> OpenInAsync(OrganisationId organisation, OrganisationDissolved ended, ViewContext context)
     {
-        var (open, ofCampaigns) = (0L, 0L);
-        await store.ReadAsync(default, new Query(ReadOpen.With(organisation), row => (open, ofCampaigns) = (row.Long(0), row.Long(1))));
+        var (open, ofCampaigns) = await openCases.CountAtAsync(organisation);
         var posts = context.Organisations.AllPostsAt(organisation).Count(post => post.IsOpenAt(ended.From));
         return
         [

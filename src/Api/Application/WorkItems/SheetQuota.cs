@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Running;
 using Procedures.Steps;
 using Procedures.Votes.Grades;
 
@@ -14,7 +13,7 @@ namespace Procedures.Api.Application.WorkItems;
 public sealed record SheetQuota(OfferedQuota Drawn, bool Refuses, IReadOnlyList<OptionView> Grades, string? Field, IReadOnlyList<SheetQuotaGroup> Groups)
 {
     /// <summary>Rows of the same list that are not on this sheet: they count, and nobody changes them here.</summary>
-    internal IReadOnlyList<QuotaRow> Others { get; init; } = [];
+    public IReadOnlyList<QuotaRow> Others { get; init; } = [];
     public OptionView Grade => Grades.First(grade => grade.Id == Drawn.Grade);
     public OptionView Lower => Grades.SkipWhile(grade => grade.Id != Drawn.Grade).Skip(1).FirstOrDefault() ?? Grade;
     public bool IsOver => Groups.Any(group => group.Refusal is not null);

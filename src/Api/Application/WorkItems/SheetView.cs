@@ -1,7 +1,6 @@
 using Procedures.Api.Application.Cases;
 using Procedures.Organisations;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
@@ -32,7 +31,7 @@ public sealed record FinishedPartView(string Id, string Name, DateOnly On, strin
 
 public sealed record SheetNumberView(string Id, string Label, decimal Value)
 {
-    internal string Words => Procedures.Definitions.Value.Of(Value).Print();
+    public string Words => Procedures.Definitions.Value.Of(Value).Print();
 }
 
 public sealed record SheetRowsView(string Id, string Label, IReadOnlyList<SheetRowView> Rows);

@@ -1,6 +1,6 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -15,21 +15,12 @@ namespace Procedures.Api.Application.WorkItems;
 public sealed record SuggestionView(long Id, string Procedure, string Words, OrganisationReference Organisation, DateOnly Since);
 
 /// <summary>What is suggested to the holders of a post: one tap opens the case, or somebody says why not.</summary>
-public sealed class SuggestedWork
+public sealed class SuggestedWork(SuggestionStore suggestions, CaseRunner runner, ReferenceDataCache registers, CaseClock clock, Views views)
 {
     /// <summary>So many on a page.</summary>
-    internal const int Size = 50;
+    public const int Size = 50;
 
     private static readonly Refusal Gone = new("already-done", "Việc này đã có hồ sơ, đã được bỏ qua hoặc không còn phù hợp.", "There is a case already, it was dismissed, or nothing calls for it any more.");
-
-    private readonly SuggestionStore suggestions;
-    private readonly CaseRunner runner;
-    private readonly ReferenceDataCache registers;
-    private readonly CaseClock clock;
-    private readonly Views views;
-
-    internal SuggestedWork(SuggestionStore suggestions, CaseRunner runner, ReferenceDataCache registers, CaseClock clock, Views views) =>
-        (this.suggestions, this.runner, this.registers, this.clock, this.views) = (suggestions, runner, registers, clock, views);
 
     /// <summary>What waits for the viewer, the oldest first.</summary>
     public async Task<Page<SuggestionView>> WaitingAsync(Viewer viewer, string? cursor, Language language, int size = Size, CancellationToken cancel = default)

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Text.Json;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -11,7 +10,6 @@ using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Rules;
 using Procedures.Running;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.WorkItems;
 
@@ -19,19 +17,9 @@ namespace Procedures.Api.Application.WorkItems;
 /// Every morning: finds the cases that a procedure suggests and nobody has opened, for every organisation or member of the register. What is noted of members is read a
 /// block at a time; nobody is looked at on days on which nothing can be due, or while nothing has been noted since the last morning.
 /// </summary>
-internal sealed class Suggesting(IStore store, SuggestionStore suggestions, ReferenceDataCache registers, DueWorkStore members, OpeningStore reads, SettingStore settings, ILogger<Suggesting> log)
+public sealed class Suggesting(IDatabase database, SuggestionStore suggestions, ReferenceDataCache registers, DueWorkStore members, OpeningStore reads, ILogger<Suggesting> log)
 {
     private const int Block = 500;
-
-    private static readonly Statement ReadNoted = new(
-        """
-        select r.person, r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.kind = $1 and r.person >= $2 and r.person <= $3 and (r.state is null or r.state = 'under-review')
-        and not exists (select 1 from records n where n.person = r.person and n.kind = r.kind and n.replaces = r.id) order by r.person, r.valid_from, r.id
-        """, Str, Int, Int);
-
-    private static readonly Statement ReadLast = new("select (select coalesce(max(id), 0) from records), (select coalesce(max(id), 0) from member_rows)");
-    // every meeting notes who was not there
-    private static readonly Statement ReadLastBesideAbsences = new($"select (select coalesce(max(id), 0) from records where kind <> '{RecordKinds.Absence}'), (select coalesce(max(id), 0) from member_rows)");
 
     // while nothing is noted of anybody, what was found on the last morning is so today; once a month all are looked at again
     private readonly ConcurrentDictionary<string, (string State, DateOnly Day, int Count)> mornings = [];
@@ -43,8 +31,9 @@ internal sealed class Suggesting(IStore store, SuggestionStore suggestions, Refe
         {
             var register = await registers.RefreshAsync(cancel);
             var periods = Openings.PeriodsToSuggest(definition, register.Facts(), now);
-            var state = "";
-            await store.ReadAsync(cancel, new Query((LookedAt(definition).Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal)) ? ReadLast : ReadLastBesideAbsences).With(), row => state = $"{definition.VersionId} {register.Version} {row.Long(0)} {row.Long(1)} {now.Day:yyyy-MM} {periods}"));
+            var looksAtAbsences = LookedAt(definition).Any(path => path.StartsWith($"records.{RecordKinds.Absence}", StringComparison.Ordinal));
+            var last = await suggestions.LastNotedAsync(looksAtAbsences, cancel);
+            var state = $"{definition.VersionId} {register.Version} {last.Record} {last.MemberRow} {now.Day:yyyy-MM} {periods}";
             var isSame = mornings.TryGetValue(definition.Id, out var before) && before.State == state && periods is not null;
             if (isSame) await suggestions.KeepAsync(definition.Id, before.Day, now.Day, cancel);
             var count = isSame ? before.Count : periods is "" ? 0 : await FindAsync(definition, register, now, cancel);
@@ -62,7 +51,7 @@ internal sealed class Suggesting(IStore store, SuggestionStore suggestions, Refe
     private async Task<int> FindAsync(Definition definition, ReferenceData register, Instant now, CancellationToken cancel)
     {
         var (count, suggested) = (0, definition.Start.Openings.Where(opening => opening.Suggest is not null).ToArray());
-        var loader = new FactLoader(queries => store.ReadAsync(cancel, queries), now);
+        var loader = new FactLoader(queries => database.ReadAsync(cancel, queries), now);
         var places = suggested.Any(opening => opening.OfOrganisations) ? await reads.NotedAsync(register.Directory, cancel) : [];
         if (suggested.Any(opening => opening.OfOrganisations))
             count += await KeepAsync([.. register.Directory.All.Where(one => one.Exists(now.Day)).Select(one => (new Subject(Subject.OrganisationKind, null, one.Id, one.Name), one.Id))], places);
@@ -88,7 +77,7 @@ internal sealed class Suggesting(IStore store, SuggestionStore suggestions, Refe
             foreach (var (key, value) in noted) facts.Add(key, value);
             foreach (var (subject, place) in subjects)
                 foreach (var suggestion in await SuggestedAsync(facts, subject, place))
-                    found.Add(new(StepRows.SubjectKey(subject, suggestion.Occasion, settings.SubjectKey), subject.Person, place, PostOf(suggestion, register.Directory, now.Day)));
+                    found.Add(new(suggestions.KeyOf(subject, suggestion.Occasion), subject.Person, place, PostOf(suggestion, register.Directory, now.Day)));
             if (found.Count > 0) await suggestions.PutAsync(definition.Id, found.DistinctBy(one => Convert.ToHexString(one.Key)), now.Day, cancel);
             return found.Count;
         }
@@ -121,9 +110,7 @@ internal sealed class Suggesting(IStore store, SuggestionStore suggestions, Refe
         foreach (var record in block) noted[new MemberFact(record.Id, now.Day)] = record;
         foreach (var kind in RecordKinds.All.Select(kind => kind.Id).Where(kind => looked.Any(path => path == $"records.{kind}" || path.StartsWith($"records.{kind}.", StringComparison.Ordinal))))
         {
-            var rows = block.ToDictionary(record => record.Id, _ => new List<RegisterRecord>());
-            await store.ReadAsync(cancel, new Query(ReadNoted.With(kind, block.Min(record => record.Id.Value), block.Max(record => record.Id.Value)), row =>
-                rows.GetValueOrDefault(row.Person(0))?.Add(new(row.Long(1), kind, row.Day(2), row.DayOrNull(3), JsonElement.Parse(row.Text(4)), row.TextOrNull(5)))));
+            var rows = await suggestions.RecordsAsync(kind, [.. block.Select(record => record.Id)], cancel);
             foreach (var (person, records) in rows) noted[new RecordsFact(kind, person, null)] = records.ToImmutableArray();
         }
         return noted;

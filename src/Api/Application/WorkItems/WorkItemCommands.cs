@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
@@ -70,7 +69,7 @@ public sealed class WorkItemCommands(CaseRunner runner, CaseDryRun looks, CaseSt
     {
         foreach (var (code, tick) in request.Dossier ?? ImmutableDictionary<string, DossierTickRequest>.Empty)
             if (tick.Wrong() is { } wrong) return Refusal.At($"dossier.{code}", wrong.Code, wrong.Sentence);
-        return request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) } ? Problems.BadRequest : null;
+        return request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) } ? Refusals.BadRequest : null;
     }
 
     /// <summary>Completes with what the draft holds: a confirmation page posts nothing but the draft's version.</summary>
@@ -126,7 +125,7 @@ public sealed class WorkItemCommands(CaseRunner runner, CaseDryRun looks, CaseSt
     /// <summary>Keeps what was typed, for nobody but who typed it. Refused when there is nothing to do any more, a colleague has taken the work, or another window has saved since.</summary>
     public async Task<DraftSaving> SaveDraftAsync(Viewer viewer, WorkItemKey key, DraftRequest request)
     {
-        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found) return new(null, await cases.FindAsync(viewer.ForReads(), key.Case) is null ? Problems.NotFound : Refusal.AlreadyDone);
+        if (await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } found) return new(null, await cases.FindAsync(viewer.ForReads(), key.Case) is null ? Refusals.NotFound : Refusal.AlreadyDone);
         if (found.Item.ClaimedBy is { } holder && holder != viewer.Person) return new(null, Refusal.ClaimedByAnother(found.Item));
         var data = FormDraft.Write(request, found.Item.Version);
         if (await drafts.SaveAsync(key.Case, key.Item, viewer.Person, data, request.Version) is { } saved) return new(saved);
@@ -148,12 +147,12 @@ public sealed class WorkItemCommands(CaseRunner runner, CaseDryRun looks, CaseSt
         }
         // Nothing open: the engine says what became of it, if the viewer may know that it was there at all.
         if (await cases.FindAsync(viewer.ForReads(), key.Case) is not { } found || !found.Entries.SelectMany(entry => entry.Events).OfType<WorkItemOpened>().Any(opened => opened.Item.Id == key.Item))
-            return ActResult.No(Problems.NotFound);
+            return ActResult.No(Refusals.NotFound);
         return CaseCommands.Result(await runner.HandleAsync(key.Case, command(CaseCommands.Actor(viewer, found.State.Organisation, context)), idempotency));
     }
 
     /// <summary>Through which post somebody does a work item: the one it was given to him through, else (on behalf) his own nearest.</summary>
-    internal static Actor Actor(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
+    public static Actor Actor(Viewer viewer, CaseState @case, WorkItem item, ViewContext context)
     {
         if (item.Assignees.FirstOrDefault(one => one.Person == viewer.Person) is { } mine) return new Actor(viewer.Person, viewer.Name, mine.Role, mine.Organisation, viewer.Administrator);
         var officer = viewer.Posts.FirstOrDefault(post => post.Role == Roles.OrganisationOfficer);

@@ -56,7 +56,7 @@ public sealed record WorkItemView
     /// <summary>The work on them, each a line that may be recorded together with the meeting.</summary>
     public IReadOnlyList<AgendaLineView> Lines { get; init; } = [];
     /// <summary>Something of what is typed may call for a warning.</summary>
-    internal bool MayWarn { get; init; }
+    public bool MayWarn { get; init; }
     /// <summary>Need-to-know: no other case may say anything of it.</summary>
     internal bool IsRestricted { get; init; }
     /// <summary>Id of the date field that says on which day it happened; null: the day of typing.</summary>

@@ -11,7 +11,7 @@ using Procedures.Votes;
 namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Shows a work item with its form to a viewer. Pure: state, drawing, the engine's offer and the viewer's draft go in.</summary>
-internal static class WorkItemViews
+public static class WorkItemViews
 {
     public static WorkItemView Of(CaseState @case, WorkItem item, Definition definition, Offer offer, FormDraft? draft, bool demo, IReadOnlySet<string> hidden, ViewContext context)
     {

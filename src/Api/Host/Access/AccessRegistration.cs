@@ -28,10 +28,9 @@ internal static class AccessRegistration
         services.AddAllowances();
         services.AddSingleton<Guesses>();
         services.AddSingleton<KnownBrowsers>();
-        services.AddSingleton(provider => new SignIns(provider.GetRequiredService<AccountStore>(), provider.GetRequiredService<Guesses>(), provider.GetRequiredService<KnownBrowsers>(), TimeProvider.System));
+        services.AddSingleton(provider => new SignIns(provider.GetRequiredService<Logins>(), provider.GetRequiredService<Guesses>(), provider.GetRequiredService<KnownBrowsers>(), TimeProvider.System));
         services.AddSingleton<IAuthorizationHandler, KnownViewerHandler>();
         services.AddSingleton<IAuthorizationMiddlewareResultHandler, SessionAnswers>();
-        services.AddUsers(configuration);
         services.AddAuthorization(Policies.Add);
         services.AddAntiforgery(options =>
         {

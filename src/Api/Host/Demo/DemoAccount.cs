@@ -1,5 +1,3 @@
-using Procedures.Organisations;
-
 namespace Procedures.Api.Host.Demo;
 
 /// <summary>A person of the demo province who can sign in. Every demo account has the same password; production refuses demo mode.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
 

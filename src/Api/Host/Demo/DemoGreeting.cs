@@ -1,9 +1,6 @@
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Host.Endpoints.Access;
-using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Demo;
@@ -23,7 +20,7 @@ internal static class DemoGreeting
     {
         var clock = services.GetRequiredService<CaseClock>();
         var addresses = services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()?.Addresses ?? [];
-        var accounts = await DemoEndpoints.ListAsync(services.GetRequiredService<AccountStore>(), services.GetRequiredService<ReferenceDataCache>(), clock, Language.Vietnamese);
+        var accounts = await services.GetRequiredService<DemoChoices>().AccountsAsync(Language.Vietnamese);
         Console.WriteLine();
         Console.WriteLine($"Trình diễn / demo: {string.Join(", ", addresses)}    đồng hồ / clock: {clock.Now.InVietnam:dd/MM/yyyy HH:mm}    mật khẩu / password: {DemoAccount.Password}");
         // one account for each post of an organisation is enough to carry a case from the cell to the province

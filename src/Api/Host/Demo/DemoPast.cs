@@ -3,6 +3,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -16,7 +17,7 @@ namespace Procedures.Api.Host.Demo;
 /// row is written by hand, so that every history, deadline, reminder and mail is what the same days would have left in an office.
 /// </summary>
 /// <remarks>The settings keep the day that has been reached. Each day asks only how the cases stand, so a host that was stopped carries on where it was.</remarks>
-internal sealed class DemoPast(IStore store, CaseClock clock, SettingStore settings, ReferenceDataCache register, Views views, DemoHand hand, DueWork due, IEnumerable<IPassingDays> others, OutboxSender outbox, UserCommands users, ILogger<DemoPast> log)
+internal sealed class DemoPast(OpenCaseStore cases, IDatabase database, CaseClock clock, SettingStore settings, ReferenceDataCache register, Views views, DemoHand hand, DueWork due, IEnumerable<IPassingDays> others, OutboxSender outbox, UserCommands users, ILogger<DemoPast> log)
 {
     /// <summary>How many days before the demo's first the past begins.</summary>
     public const int Days = 80;
@@ -29,8 +30,6 @@ internal sealed class DemoPast(IStore store, CaseClock clock, SettingStore setti
     private static readonly int[] Pace = [1, 1, 2, 1, 3, 2, 6];
     // a recognition is prepared in the three months before its day
     private const int Slowly = 4;
-
-    private static readonly Statement ReadCases = new("select subject_name, id, case when status = 'running' then version end from cases");
 
     private readonly HashSet<(CaseId, int)> refused = [];
     private readonly Dictionary<CaseId, CaseState> stood = [];
@@ -50,7 +49,7 @@ internal sealed class DemoPast(IStore store, CaseClock clock, SettingStore setti
     {
         var first = clock.FirstDay;
         var begun = DateOnly.TryParseExact(await settings.GetAsync(Setting, cancel), "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var last);
-        store.Hurry(true);
+        database.Hurry(true);
         for (var day = begun ? last : From; day < first; day = day.AddDays(1))
         {
             reached(day);
@@ -62,8 +61,8 @@ internal sealed class DemoPast(IStore store, CaseClock clock, SettingStore setti
             if (register.Current.Calendars.Province.IsWorkingDay(day)) await WorkAsync(day, first, cancel);
             await outbox.SendDueAsync(cancel);
         }
-        store.Hurry(false);
-        await store.MeasureAsync(cancel);
+        database.Hurry(false);
+        await database.MeasureAsync(cancel);
         await clock.BeginAsync(settings, cancel);
         await due.RunDueAsync(clock.Now, cancel);
         await outbox.SendDueAsync(cancel);
@@ -100,13 +99,13 @@ internal sealed class DemoPast(IStore store, CaseClock clock, SettingStore setti
     private async Task<(HashSet<string> Names, CaseState[] Open)> KnownAsync(CancellationToken cancel)
     {
         var (names, running) = (new HashSet<string>(), new Dictionary<CaseId, int>());
-        await store.ReadAsync(cancel, new Query(ReadCases.With(), row =>
+        foreach (var (subject, id, runningVersion) in await cases.EveryAsync(cancel))
         {
-            names.Add(row.Text(0));
-            if (row.IntOrNull(2) is { } version) running.Add(row.Case(1), version);
-        }));
+            names.Add(subject);
+            if (runningVersion is { } version) running.Add(id, version);
+        }
         var moved = running.Where(one => stood.GetValueOrDefault(one.Key)?.Version != one.Value).Select(one => one.Key);
-        foreach (var (id, state) in await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), moved)) stood[id] = state;
+        foreach (var (id, state) in await cases.StatesAsync(moved, cancel)) stood[id] = state;
         return (names, [.. running.Keys.Select(id => stood[id])]);
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Procedures.Api.Application.Access;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Demo;
@@ -13,16 +14,16 @@ internal sealed class DemoProvince
     /// <summary>The day on which the demo clock starts.</summary>
     public static readonly DateOnly Start = new(2026, 1, 5);
 
-    public static readonly OrganisationId Province = new(1);
+    public static readonly OrganisationId Province = DemoScene.Province;
 
     /// <summary>Directly above the grassroots, with a standing committee of nine; the grassroots committee of all its cells from 26-7-2026.</summary>
-    public static readonly OrganisationId Commune = new(2);
+    public static readonly OrganisationId Commune = DemoScene.Commune;
 
     /// <summary>A grassroots committee of fifteen (case a).</summary>
-    public static readonly OrganisationId MainCommittee = new(3);
+    public static readonly OrganisationId MainCommittee = DemoScene.MainCommittee;
 
     /// <summary>22 members: 20 official, 2 probationary. The main scene.</summary>
-    public static readonly OrganisationId MainCell = new(4);
+    public static readonly OrganisationId MainCell = DemoScene.MainCell;
 
     /// <summary>2 official members and 1 probationer: too few for a meeting.</summary>
     public static readonly OrganisationId TinyCell = new(5);

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
-using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.Running;
@@ -55,7 +54,7 @@ internal static class DemoSeeding
     {
         var province = full ? DemoProvince.Full() : DemoProvince.Small();
         // one hash for all: the password is no secret, and thousands of slow hashes would keep the demo from starting
-        var password = SignIns.Hash(DemoAccount.Password);
+        var password = PasswordHashes.Hash(DemoAccount.Password);
         await register.WriteAsync(new RegisterSeed(
             province.Organisations, province.Positions, province.Absences, province.BodyMembers, province.Members,
             [.. province.Accounts.Select(account => new AccountSeed(account.UserName, password, account.Person, account.Email))], DemoProvince.Start)

@@ -1,7 +1,5 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Unicode;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Storage.Designing;
 using Procedures.Definitions;
@@ -11,12 +9,7 @@ namespace Procedures.Api.Host.Elsa;
 /// <summary>Versions as Elsa's API answers them: the drawing as it was saved, with what the store knows of it and what may be done with it.</summary>
 internal static class DefinitionAnswers
 {
-    public const string ToolVersion = "3.8.0.0";
     private const string Schema = "https://elsaworkflows.io/schemas/workflow-definition/v3.0.0/schema.json";
-
-    private static readonly JsonSerializerOptions Plain = new() { Encoder = JavaScriptEncoder.Create(UnicodeRanges.All) };
-
-    public static string Compact(JsonNode json) => json.ToJsonString(Plain);
 
     /// <summary>The whole drawing. <paramref name="writable"/>: whether the viewer may change it now; without the link "publish" Studio opens it read-only.</summary>
     public static JsonObject Of(DefinitionVersion version, string json, bool writable)
@@ -46,7 +39,7 @@ internal static class DefinitionAnswers
         {
             ["id"] = version.Id, ["definitionId"] = version.Procedure, ["tenantId"] = null, ["name"] = version.Name,
             ["description"] = drawing.RootElement.TryGetProperty("description", out var text) && text.ValueKind == JsonValueKind.String ? text.GetString() : "",
-            ["version"] = version.Version, ["toolVersion"] = ToolVersion, ["isLatest"] = version.IsLatest, ["isPublished"] = version.Published, ["isReadonly"] = false, ["isSystem"] = false,
+            ["version"] = version.Version, ["toolVersion"] = ElsaFormat.ToolVersion, ["isLatest"] = version.IsLatest, ["isPublished"] = version.Published, ["isReadonly"] = false, ["isSystem"] = false,
             ["createdAt"] = version.CreatedAt.ToString(), ["providerName"] = "Json", ["materializerName"] = "Json", ["links"] = Links(version, writable && version.IsLatest),
             ["revision"] = version.Revision, ["state"] = version.State, ["savedAt"] = version.SavedAt.ToString(), ["savedBy"] = version.AuthorName,
         };
@@ -64,7 +57,7 @@ internal static class DefinitionAnswers
         var drawing = WorkflowDocument.Parse(json).Json;
         (drawing["id"], drawing["definitionId"], drawing["version"], drawing["isLatest"], drawing["isPublished"], drawing["createdAt"]) =
             (version.Id, version.Procedure, version.Version, version.IsLatest, version.Published, version.CreatedAt.ToString());
-        drawing["toolVersion"] ??= ToolVersion;
+        drawing["toolVersion"] ??= ElsaFormat.ToolVersion;
         return drawing;
     }
 

@@ -10,8 +10,8 @@ using Microsoft.Net.Http.Headers;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Elsa;
@@ -41,10 +41,10 @@ internal static class DefinitionEndpoints
         definitions.MapPost("{definitionId}/retract", async (string definitionId, Asking asking, DefinitionWork work, HttpContext http) => Result(await work.RetractAsync(definitionId, StoppedInStudio, asking.Viewer), http));
         definitions.MapPost("{definitionId}/revert/{version:int}", async (string definitionId, int version, Asking asking, DefinitionWork work, HttpContext http) =>
             Result(await work.RevertAsync(definitionId, each => each.Version == version, asking.Viewer), http, Summary));
-        definitions.MapPost("{definitionId}/execute", (string definitionId, HttpContext http) => DefinitionRefusals.Answer(DefinitionRefusals.OpenedElsewhere, http));
-        definitions.MapPost("{definitionId}/dispatch", (string definitionId, HttpContext http) => DefinitionRefusals.Answer(DefinitionRefusals.OpenedElsewhere, http));
+        definitions.MapPost("{definitionId}/execute", (string definitionId, HttpContext http) => ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http));
+        definitions.MapPost("{definitionId}/dispatch", (string definitionId, HttpContext http) => ElsaProblems.Of(DefinitionRefusals.OpenedElsewhere, http));
         definitions.MapDelete("{definitionId}", async (string definitionId, Asking asking, DefinitionWork work, HttpContext http) => Gone(await work.DeleteAsync(definitionId, asking.Viewer), http));
-        definitions.MapGet("subgraph/{id}", async (string id, DefinitionWork work, HttpContext http) => await work.ByIdAsync(id) is { } found ? (IResult)Json(Whole(found)["root"]!.DeepClone()) : Problems.Of(Problems.NotFound, http));
+        definitions.MapGet("subgraph/{id}", async (string id, DefinitionWork work, HttpContext http) => await work.ByIdAsync(id) is { } found ? (IResult)Json(Whole(found)["root"]!.DeepClone()) : Problems.Of(Refusals.NotFound, http));
         definitions.MapGet("subgraph/segments/{id}", (string id) => TypedResults.Ok(Array.Empty<object>()));
         elsa.MapDelete("workflow-definition-versions/{id}", async (string id, DefinitionWork work, HttpContext http) => Gone(await work.DeleteVersionAsync(id), http));
         elsa.MapBulk();
@@ -56,7 +56,7 @@ internal static class DefinitionEndpoints
         bulk.MapPost("publish/workflow-definitions/by-definition-ids", async (BulkRequest request, Asking asking, DefinitionWork work, HttpContext http) =>
         {
             var sorted = await SortAsync(request.DefinitionIds, id => work.PublishAsync(id, FromStudio, asking.Viewer));
-            return sorted.Refusal is { } refusal ? DefinitionRefusals.Answer(refusal, http) : Results.Json(new { published = sorted.Done, alreadyPublished = sorted.Already, notFound = sorted.NotFound, updatedConsumers = Array.Empty<string>() });
+            return sorted.Refusal is { } refusal ? ElsaProblems.Of(refusal, http) : Results.Json(new { published = sorted.Done, alreadyPublished = sorted.Already, notFound = sorted.NotFound, updatedConsumers = Array.Empty<string>() });
         });
         bulk.MapPost("retract/workflow-definitions/by-definition-ids", async (BulkRequest request, Asking asking, DefinitionWork work) =>
         {
@@ -87,7 +87,7 @@ internal static class DefinitionEndpoints
     private static async Task<IResult> DeleteAllAsync(string[]? ids, Func<string, Task<Refusal?>> delete, HttpContext http)
     {
         foreach (var id in ids ?? [])
-            if (await delete(id) is { } refusal) return DefinitionRefusals.Answer(refusal, http);
+            if (await delete(id) is { } refusal) return ElsaProblems.Of(refusal, http);
         return TypedResults.Ok<object>(new { deleted = ids?.Length ?? 0 });
     }
 
@@ -116,11 +116,11 @@ internal static class DefinitionEndpoints
 
     private static async Task<IResult> Export(string definitionId, string? versionOptions, DefinitionWork work, HttpContext http)
     {
-        if (await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")) is not { } found) return Problems.Of(Problems.NotFound, http);
+        if (await work.FindAsync(definitionId, VersionOptions.Parse(versionOptions ?? "Latest")) is not { } found) return Problems.Of(Refusals.NotFound, http);
         return TypedResults.File(Bytes(DefinitionAnswers.Export(found.Version, found.Json)), "application/json", FileName(found.Version));
     }
 
-    private static byte[] Bytes(JsonNode json) => Encoding.UTF8.GetBytes(DefinitionAnswers.Compact(json));
+    private static byte[] Bytes(JsonNode json) => Encoding.UTF8.GetBytes(ElsaFormat.Compact(json));
 
     private static string FileName(DefinitionVersion version) => $"{version.Procedure}-v{version.Version}.json";
 
@@ -139,8 +139,8 @@ internal static class DefinitionEndpoints
     /// <summary>Takes a file in as the draft. A draft that is there is written over only when that was confirmed (overwrite=true, or If-Match with what was seen).</summary>
     private static async Task<IResult> Import(Asking asking, DefinitionWork work, HttpContext http, bool overwrite = false)
     {
-        if (await IncomingDefinition.ReadBodyAsync(http.Request.Body, http.Request.ContentLength, http.RequestAborted) is not { } body) return DefinitionRefusals.Answer(DefinitionRefusals.TooLarge, http);
-        if (!IncomingDefinition.TryRead(body, imported: true, out var incoming, out var refusal)) return DefinitionRefusals.Answer(refusal, http);
+        if (await IncomingDefinition.ReadBodyAsync(http.Request.Body, http.Request.ContentLength, http.RequestAborted) is not { } body) return ElsaProblems.Of(DefinitionRefusals.TooLarge, http);
+        if (!IncomingDefinition.TryRead(body, imported: true, out var incoming, out var refusal)) return ElsaProblems.Of(refusal, http);
         var (notes, asked) = (incoming.Notes(), incoming.DefinitionId);
         var result = await work.ImportAsync(incoming, SeenRevision(http), overwrite, asking.Viewer);
         return Result(result, http, stored =>
@@ -155,19 +155,19 @@ internal static class DefinitionEndpoints
 
     private static async Task<IResult> ImportFiles(Asking asking, DefinitionWork work, HttpContext http, bool overwrite = false)
     {
-        if (http.Request.ContentLength > IncomingDefinition.MostBytes) return DefinitionRefusals.Answer(DefinitionRefusals.TooLarge, http);
-        if (!http.Request.HasFormContentType) return DefinitionRefusals.Answer(DefinitionRefusals.NotJson, http);
+        if (http.Request.ContentLength > IncomingDefinition.MostBytes) return ElsaProblems.Of(DefinitionRefusals.TooLarge, http);
+        if (!http.Request.HasFormContentType) return ElsaProblems.Of(DefinitionRefusals.NotJson, http);
         var form = await http.Request.ReadFormAsync(new FormOptions { MultipartBodyLengthLimit = IncomingDefinition.MostBytes }, http.RequestAborted);
         var read = new List<IncomingDefinition>();
         foreach (var file in form.Files)
         {
             await using var content = file.OpenReadStream();
-            if (await IncomingDefinition.ReadBodyAsync(content, file.Length, http.RequestAborted) is not { } json) return DefinitionRefusals.Answer(DefinitionRefusals.TooLarge, http);
-            if (!IncomingDefinition.TryRead(json, imported: true, out var incoming, out var refusal)) return DefinitionRefusals.Answer(refusal, http);
+            if (await IncomingDefinition.ReadBodyAsync(content, file.Length, http.RequestAborted) is not { } json) return ElsaProblems.Of(DefinitionRefusals.TooLarge, http);
+            if (!IncomingDefinition.TryRead(json, imported: true, out var incoming, out var refusal)) return ElsaProblems.Of(refusal, http);
             read.Add(incoming);
         }
         foreach (var incoming in read)
-            if ((await work.ImportAsync(incoming, null, overwrite, asking.Viewer)).Refusal is { } refusal) return DefinitionRefusals.Answer(refusal, http);
+            if ((await work.ImportAsync(incoming, null, overwrite, asking.Viewer)).Refusal is { } refusal) return ElsaProblems.Of(refusal, http);
         return TypedResults.Ok<object>(new { count = read.Count });
     }
 
@@ -177,14 +177,14 @@ internal static class DefinitionEndpoints
 
     private static IResult Result(DefinitionResult result, HttpContext http, Func<StoredDefinition, JsonObject>? shape = null)
     {
-        if (result.Stored is not { } stored) return DefinitionRefusals.Answer(result.Refusal!, http);
+        if (result.Stored is not { } stored) return ElsaProblems.Of(result.Refusal!, http);
         http.Response.Headers.ETag = Revision(stored);
         return Json((shape ?? Whole)(stored));
     }
 
     private static string Revision(StoredDefinition stored) => $"\"{stored.Version.Revision}\"";
 
-    private static IResult Gone(Refusal? refusal, HttpContext http) => refusal is null ? TypedResults.NoContent() : DefinitionRefusals.Answer(refusal, http);
+    private static IResult Gone(Refusal? refusal, HttpContext http) => refusal is null ? TypedResults.NoContent() : ElsaProblems.Of(refusal, http);
 
     private static IResult Activities(HttpContext http)
     {
@@ -194,15 +194,15 @@ internal static class DefinitionEndpoints
         return TypedResults.Bytes(Descriptors.Activities, "application/json; charset=utf-8");
     }
 
-    private static IResult One(StoredDefinition? found, HttpContext http) => found is null ? Problems.Of(Problems.NotFound, http) : Result(new(found, null), http);
+    private static IResult One(StoredDefinition? found, HttpContext http) => found is null ? Problems.Of(Refusals.NotFound, http) : Result(new(found, null), http);
 
-    internal static ContentHttpResult Json(JsonNode json) => TypedResults.Text(DefinitionAnswers.Compact(json), "application/json; charset=utf-8");
+    internal static ContentHttpResult Json(JsonNode json) => TypedResults.Text(ElsaFormat.Compact(json), "application/json; charset=utf-8");
 
     /// <summary>Saves, and publishes when asked to: Studio's saving, its saving by itself and its publishing all come here.</summary>
     private static async Task<IResult> Save(Asking asking, DefinitionWork work, HttpContext http)
     {
         var (model, publish, refusal) = await ReadAsync(http);
-        if (refusal is not null || !IncomingDefinition.TryRead(model, imported: false, out var incoming, out refusal)) return DefinitionRefusals.Answer(refusal!, http);
+        if (refusal is not null || !IncomingDefinition.TryRead(model, imported: false, out var incoming, out refusal)) return ElsaProblems.Of(refusal!, http);
         var saved = await work.SaveAsync(incoming, SeenRevision(http), asking.Viewer);
         if (saved.Stored is { } draft && publish)
         {

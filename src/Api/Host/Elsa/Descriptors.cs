@@ -10,15 +10,13 @@ namespace Procedures.Api.Host.Elsa;
 /// <summary>The step kinds as Elsa describes activities; computed once from <see cref="StepKinds.All"/>. Studio asks for them after every saving, so they carry an ETag.</summary>
 internal static class Descriptors
 {
-    public const string Flowchart = "Elsa.Flowchart", NotFound = "Elsa.NotFoundActivity";
-
     public static byte[] Activities { get; } = Write();
     public static string ETag { get; } = $"\"{Convert.ToHexStringLower(SHA256.HashData(Activities))[..16]}\"";
 
     private static byte[] Write()
     {
-        JsonObject[] all = [.. StepKinds.All.Select(Of), Bare(Flowchart, "Sơ đồ", isContainer: true), Bare(NotFound, "Loại bước không có", isContainer: false)];
-        return Encoding.UTF8.GetBytes(DefinitionAnswers.Compact(new JsonObject { ["items"] = new JsonArray([.. all]), ["count"] = all.Length }));
+        JsonObject[] all = [.. StepKinds.All.Select(Of), Bare(ElsaFormat.Flowchart, "Sơ đồ", isContainer: true), Bare(ElsaFormat.NotFound, "Loại bước không có", isContainer: false)];
+        return Encoding.UTF8.GetBytes(ElsaFormat.Compact(new JsonObject { ["items"] = new JsonArray([.. all]), ["count"] = all.Length }));
     }
 
     private static JsonObject Of(StepKind kind)

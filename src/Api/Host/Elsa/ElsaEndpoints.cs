@@ -1,4 +1,3 @@
-using Procedures.Api.Application.Designing;
 using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Elsa;
@@ -8,7 +7,6 @@ internal static class ElsaRegistration
 {
     public static IServiceCollection AddElsa(this IServiceCollection services)
     {
-        services.AddSingleton<Retiring>().AddSingleton<DefinitionWork>();
         services.AddSingleton<InstanceFinder>();
         services.AddSignalR();
         services.AddSingleton<InstanceWatch>();

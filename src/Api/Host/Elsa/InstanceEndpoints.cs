@@ -6,6 +6,7 @@ using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -37,8 +38,8 @@ internal static class InstanceEndpoints
         elsa.MapPost("activity-executions/report", (ReportRequest request, InstanceFinder look, Asking asking, HttpContext http) =>
             With(look, asking, request.WorkflowInstanceId, http, instance => new JsonObject { ["stats"] = new JsonArray([.. instance.Stats(request.ActivityNodeIds)]) }));
         foreach (var act in new[] { "cancel/workflow-instances/{id}", "bulk-actions/cancel/workflow-instances", "bulk-actions/delete/workflow-instances/by-id", "bulk-actions/delete/workflow-instances" })
-            elsa.MapPost(act, (HttpContext http) => DefinitionRefusals.Answer(OnlyWatched, http));
-        elsa.MapDelete("workflow-instances/{id}", (string id, HttpContext http) => DefinitionRefusals.Answer(OnlyWatched, http));
+            elsa.MapPost(act, (HttpContext http) => ElsaProblems.Of(OnlyWatched, http));
+        elsa.MapDelete("workflow-instances/{id}", (string id, HttpContext http) => ElsaProblems.Of(OnlyWatched, http));
     }
 
     public sealed record ListRequest(
@@ -74,10 +75,10 @@ internal static class InstanceEndpoints
     private static string[] Given(string[]? several, string? one) => [.. several ?? [], .. one is { Length: > 0 } ? [one] : Array.Empty<string>()];
 
     private static async Task<IResult> With(InstanceFinder look, Asking asking, string? id, HttpContext http, Func<Instance, JsonObject> answer) =>
-        await look.FindAsync(id, asking.Viewer.ForReads()) is { } instance ? DefinitionEndpoints.Json(answer(instance)) : Problems.Of(Problems.NotFound, http);
+        await look.FindAsync(id, asking.Viewer.ForReads()) is { } instance ? DefinitionEndpoints.Json(answer(instance)) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<IResult> Execution(string? id, InstanceFinder look, Asking asking, HttpContext http) =>
-        await look.FindAsync(id?.Split('.')[0], asking.Viewer.ForReads()) is { } instance && instance.Record(id!) is { } record ? DefinitionEndpoints.Json(record) : Problems.Of(Problems.NotFound, http);
+        await look.FindAsync(id?.Split('.')[0], asking.Viewer.ForReads()) is { } instance && instance.Record(id!) is { } record ? DefinitionEndpoints.Json(record) : Problems.Of(Refusals.NotFound, http);
 
     private static JsonObject Items(IEnumerable<JsonObject> records)
     {

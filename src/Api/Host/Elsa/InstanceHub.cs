@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.SignalR;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
@@ -73,7 +73,7 @@ internal sealed class InstanceWatch(InstanceStore reads, InstanceFinder look, Re
             foreach (var (id, version) in await reads.VersionsAsync(seen.Keys, cancel))
                 if (seen.TryGetValue(id, out var before) && before != version && seen.TryUpdate(id, version, before)) await TellAsync(id, cancel);
         }
-        catch (Exception away) when (Faults.RefusalOf(away) == Problems.StoreAway)
+        catch (Exception away) when (DatabaseFaults.IsAway(away))
         {
             log.LogWarning("The database is away; watched cases are looked at again in a moment.");
         }

@@ -93,7 +93,7 @@ internal sealed class Instance
 
     private string NodeOf(string step) => step.Length == 0 ? root : $"{root}:{step}";
 
-    private string TypeOf(string step) => step.Length == 0 ? Descriptors.Flowchart : definition.Nodes.GetValueOrDefault(step) switch
+    private string TypeOf(string step) => step.Length == 0 ? ElsaFormat.Flowchart : definition.Nodes.GetValueOrDefault(step) switch
     {
         HumanStep { Kind: var kind } => "Procedures." + char.ToUpperInvariant(kind[0]) + kind[1..],
         StartNode => "Elsa.Start",
@@ -107,7 +107,7 @@ internal sealed class Instance
         NoticeStep => "Procedures.Notice",
         RegisterChange => "Procedures.RegisterChange",
         UnknownNode unknown => unknown.Type,
-        _ => Descriptors.NotFound,
+        _ => ElsaFormat.NotFound,
     };
 
     private string NameOf(string step) => definition.Nodes.GetValueOrDefault(step)?.Label.Vi ?? step;

@@ -28,7 +28,7 @@ internal sealed partial class StudioPackage
     /// <summary>null: it was not installed.</summary>
     public static StudioPackage? Find(IWebHostEnvironment host)
     {
-        string[] places = [Path.Combine(AppContext.BaseDirectory, "studio"), Path.Combine(host.ContentRootPath, "../Designer/studio/node_modules/@elsa-workflows/elsa-studio-wasm")];
+        string[] places = [Path.Combine(AppContext.BaseDirectory, "studio"), Path.Combine(host.ContentRootPath, "../../Designer/studio/node_modules/@elsa-workflows/elsa-studio-wasm")];
         return places.Select(Path.GetFullPath).FirstOrDefault(place => File.Exists(Path.Combine(place, "package.json"))) is { } found ? new StudioPackage(found) : null;
     }
 

@@ -4,10 +4,10 @@ using System.Text.Json.Serialization;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.DataProtection;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Host.Operation;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Backup;
 
@@ -42,6 +42,7 @@ internal static class Hosting
         builder.Services.AddSystemd();
         builder.Services.AddProxies(builder.Configuration);
         builder.Services.AddSingleton<Readiness>();
+        builder.Services.AddSingleton<IListeningAddress, ServerAddress>();
         builder.Services.AddOpenApi(options => options.CreateSchemaReferenceId = SchemaNames.Of);
         builder.Services.AddProblems();
         builder.Services.ConfigureHttpJsonOptions(options =>

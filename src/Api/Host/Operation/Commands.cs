@@ -56,7 +56,7 @@ internal static class Commands
         // a host that runs would go on with the keys that it has read
         await services.OwnStorageAsync();
         await services.PrepareStorageAsync();
-        await SignInKeys.ReplaceAsync(services.GetRequiredService<IStore>());
+        await SignInKeys.ReplaceAsync(services.GetRequiredService<IDatabase>());
         await said.WriteLineAsync(StartFaults.Both(
             "Đã thay khóa; mọi người phải đăng nhập lại. Đề nghị khởi động lại mọi máy chủ. Nếu cấu hình có Access:TokenKey, đề nghị đổi cả khóa đó.",
             "The keys are replaced; everybody signs in again. Restart every host. If the settings have an Access:TokenKey, change that too."));

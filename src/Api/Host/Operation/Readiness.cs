@@ -1,12 +1,11 @@
 using System.Diagnostics;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 
 namespace Procedures.Api.Host.Operation;
 
 /// <summary>Whether this host can work: its database answers, takes a row, and has room for more. Asked more often than once a second, it says what it said last.</summary>
-internal sealed class Readiness(IStore store, ReferenceDataCache register, SettingStore settings, IConfiguration configuration)
+internal sealed class Readiness(IDatabase database, ReferenceDataCache register, SettingStore settings, IConfiguration configuration)
 {
     public const string Ready = "ok";
     private const string Room = "Health:LeastFreeMegabytes";
@@ -28,11 +27,11 @@ internal sealed class Readiness(IStore store, ReferenceDataCache register, Setti
         try
         {
             await register.RefreshAsync();
-            if (store.FreeBytes is { } free && free >> 20 < configuration.GetValue(Room, LeastRoom)) return "disk full";
+            if (database.FreeBytes is { } free && free >> 20 < configuration.GetValue(Room, LeastRoom)) return "disk full";
             await settings.SetAsync("ready", "");
             return Ready;
         }
-        catch (Exception away) when (Faults.RefusalOf(away) == Problems.StoreAway)
+        catch (Exception away) when (DatabaseFaults.IsAway(away))
         {
             return "store away";
         }

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Options;
 using Npgsql;
+using Procedures.Api.Application.Mail.Smtp;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
 
@@ -65,7 +66,7 @@ internal static partial class StartFaults
             "System.Boolean" => "true / false",
             "System.Int32" or "System.Int64" => "123",
             "System.TimeSpan" => "00:01:00",
-            _ when typeof(Program).Assembly.GetType(type) is { IsEnum: true } names => string.Join(" / ", Enum.GetNames(names)),
+            _ when typeof(SmtpOptions).Assembly.GetType(type) is { IsEnum: true } names => string.Join(" / ", Enum.GetNames(names)),
             _ => type,
         };
         return Both($"{key} không nhận giá trị “{value}”; đề nghị ghi: {wanted}.", $"{key} does not take '{value}'; write: {wanted}.");

@@ -7,6 +7,7 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Mail;
 
 namespace Procedures.Api.Host.Operation;
 
@@ -55,14 +56,7 @@ internal static class Telemetry
     /// <summary>How many mails wait, asked when the numbers are read.</summary>
     private sealed class WaitingMails
     {
-        private static readonly Statement Count = new("select count(*) from outbox where state = 'queued'");
-
-        public WaitingMails(IMeterFactory meters, IStore store) => meters.Create(Measures.Meter).CreateObservableGauge("procedures.mails.waiting", () =>
-        {
-            var waiting = 0L;
-            // whoever reads the numbers waits, not the host
-            store.ReadAsync(default, new Query(Count.With(), row => waiting = row.Long(0))).GetAwaiter().GetResult();
-            return waiting;
-        }, description: "Mails that wait to be sent.");
+        // whoever reads the numbers waits, not the host
+        public WaitingMails(IMeterFactory meters, Outbox outbox) => meters.Create(Measures.Meter).CreateObservableGauge("procedures.mails.waiting", () => outbox.CountWaitingAsync().GetAwaiter().GetResult(), description: "Mails that wait to be sent.");
     }
 }

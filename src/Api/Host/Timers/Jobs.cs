@@ -58,12 +58,12 @@ internal sealed class OutboxJob(OutboxSender sender) : IJob
 
 /// <summary>Drops uploads that no step has taken within a day, and answers that nobody asks for again.</summary>
 [DisallowConcurrentExecution]
-internal sealed class TidyJob(FileStore files, IdempotencyStore answers, IStore store) : IJob
+internal sealed class TidyJob(FileStore files, IdempotencyStore answers, IDatabase database) : IJob
 {
     public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken = default)
     {
         await files.DropOrphansAsync(cancellationToken);
         await answers.DropOldAsync(cancellationToken);
-        await store.TidyAsync(cancellationToken);
+        await database.TidyAsync(cancellationToken);
     }
 }

@@ -2,19 +2,19 @@ using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-internal enum CellKind : byte { Empty, Text, Number, Day, Error }
+public enum CellKind : byte { Empty, Text, Number, Day, Error }
 
 /// <summary>A cell as the file stores it. A day has the number by which Excel counts days since 1900.</summary>
 /// <param name="Shown">how much of a day its format shows: "4/1988" typed into Excel is stored as 1-4-1988</param>
 /// <param name="Indent">how far the text is moved in</param>
-internal readonly record struct Cell(CellKind Kind, string? Raw, double Number = 0, KnownPart Shown = KnownPart.Day, byte Indent = 0)
+public readonly record struct Cell(CellKind Kind, string? Raw, double Number = 0, KnownPart Shown = KnownPart.Day, byte Indent = 0)
 {
     public string Text => Raw ?? "";
     public bool IsEmpty => Kind == CellKind.Empty;
 }
 
 /// <summary>A row of a sheet with something in it. The next row comes in the same object: keep a <see cref="Copy"/>.</summary>
-internal sealed class BookRow
+public sealed class BookRow
 {
     /// <summary>Columns further right are not looked at.</summary>
     public const int MaxColumns = 200;
@@ -48,7 +48,7 @@ internal sealed class BookRow
 }
 
 /// <summary>Cells that were joined into one; columns and rows from the first to the last, both included. Columns count from 0.</summary>
-internal readonly record struct Merge(int Row, int Column, int LastRow, int LastColumn);
+public readonly record struct Merge(int Row, int Column, int LastRow, int LastColumn);
 
 internal sealed record SheetName(string Name, bool Hidden);
 

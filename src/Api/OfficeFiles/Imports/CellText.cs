@@ -1,12 +1,11 @@
 using System.Globalization;
 using System.Text;
-using Procedures.Api.Storage.Database;
 using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Texts of files as people mean them.</summary>
-internal static class CellText
+public static class CellText
 {
     /// <summary>Composed letters, single spaces, nothing invisible.</summary>
     public static string Clean(string text)

@@ -1,4 +1,5 @@
 using Procedures.Api.OfficeFiles.Excel;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 

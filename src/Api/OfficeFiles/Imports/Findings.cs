@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>How often something was met in a file, and where first.</summary>
-internal sealed class Count
+public sealed class Count
 {
     public int Times { get; private set; }
     public string First { get; private set; } = "";
@@ -17,7 +17,7 @@ internal sealed class Count
 }
 
 /// <summary>What was found while the lines of a file were taken; told once for the whole file.</summary>
-internal sealed class Findings
+public sealed class Findings
 {
     public int Lines { get; set; }
     public int Skipped { get; set; }

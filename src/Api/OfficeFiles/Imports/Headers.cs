@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
@@ -9,7 +10,7 @@ namespace Procedures.Api.OfficeFiles.Imports;
 /// <param name="Unused">titles of columns that nothing is taken from</param>
 /// <param name="Letters">of the titles</param>
 /// <param name="Titles">of all columns</param>
-internal sealed record Header(int Row, int LastRow, ImmutableSortedDictionary<Field, int> Columns, ImmutableArray<string> Unused, Letters Letters, int Known, ImmutableArray<string> Titles)
+public sealed record Header(int Row, int LastRow, ImmutableSortedDictionary<Field, int> Columns, ImmutableArray<string> Unused, Letters Letters, int Known, ImmutableArray<string> Titles)
 {
     public int this[Field field] => Columns.GetValueOrDefault(field, -1);
 }

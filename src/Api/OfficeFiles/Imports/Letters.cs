@@ -5,7 +5,7 @@ using System.Text;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>How the letters of a file were typed.</summary>
-internal enum Letters { Unicode, Tcvn3, Vni }
+public enum Letters { Unicode, Tcvn3, Vni }
 
 /// <summary>
 /// Fonts of before Unicode (".VnTime", "VNI-Times") draw Vietnamese letters in the places of others. What was typed with them comes as characters of code page 1252;

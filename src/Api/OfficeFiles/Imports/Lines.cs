@@ -1,32 +1,14 @@
 using System.Collections.Immutable;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 using Procedures.Running;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
-/// <summary>What a file lists.</summary>
-public enum ListKind { Organisations, Members }
-
-/// <summary>Something that was taken in another way than it was written, said once for the whole file.</summary>
-/// <param name="Id">capitals, partial-date, zeros-restored, …</param>
-public sealed record ReadNote(string Id, Text Words);
-
-/// <summary>Something that only people know, asked once for the whole file; until it is answered the first choice counts.</summary>
-/// <param name="Id">day-month-exchanged, hidden-rows, official-unknown, cell-ambiguous/chi bo thon 1, …; answers come back by it</param>
-public sealed record ReadQuestion(string Id, Text Words, ImmutableArray<ReadChoice> Choices);
-
-public sealed record ReadChoice(string Id, Text Words);
-
 /// <summary>What is wrong with a line, or what kept a value of it out.</summary>
 /// <param name="Code">no-name, no-such-day, unknown-cell, …</param>
 public sealed record LineFault(string Code, string Field, Text Words);
-
-/// <summary>Where a line stands in its file: "Đảng viên!24".</summary>
-public readonly record struct LinePlace(string Sheet, int Row)
-{
-    public override string ToString() => string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Sheet}!{Row}");
-}
 
 /// <summary>An organisation as a file has it. Null: the file says nothing of it.</summary>
 /// <param name="Code">its own code, or a provisional one when the file has none</param>
@@ -75,9 +57,6 @@ public sealed record MemberLine(LinePlace At, string Name, KnownDay? BirthDate, 
     /// <summary>Why the line does not count: row-twice, gone, example.</summary>
     public string? Skipped { get; init; }
 }
-
-/// <summary>A sheet of a file: whether it was used, and where its header stands.</summary>
-public sealed record ReadSheet(string Name, int? HeaderRow, bool Hidden);
 
 /// <summary>What was found out about a file before its lines are taken.</summary>
 /// <param name="Refusal">why nothing of it can be used; then there are no lines</param>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Xml;
-using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 using Procedures.Running;
 
 namespace Procedures.Api.OfficeFiles.Imports;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 

@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Organisations;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>Finds organisations by what files call them: a code with or without dots, or a name as people write it.</summary>
-internal sealed class OrganisationNames
+public sealed class OrganisationNames
 {
     private readonly OrganisationDirectory directory;
     private readonly DateOnly on;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Organisations;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 

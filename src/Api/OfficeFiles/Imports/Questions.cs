@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>What only people know of a file. The first choice holds until somebody answers.</summary>
-internal static class Questions
+public static class Questions
 {
     public const string DayMonth = "day-month-exchanged", HiddenRows = "hidden-rows", OfficialUnknown = "official-unknown", AgeOrYear = "age-or-year", CellAmbiguous = "cell-ambiguous/";
     public const string Exchange = "exchange", Keep = "keep", Take = "take", Skip = "skip", ByTime = "by-time", Leave = "leave", Year = "year", Age = "age", Each = "each";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 

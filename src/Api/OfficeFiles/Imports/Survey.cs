@@ -4,7 +4,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>What the first look at a sheet found: its header, whose list it is, where the people end, and what its columns have in common.</summary>
-internal sealed record SheetPlan(int Sheet, string Name, Header Header, Letters Letters, OrganisationId Scope, ImmutableArray<OrganisationId> TitleCells, string? TitleWords)
+public sealed record SheetPlan(int Sheet, string Name, Header Header, Letters Letters, OrganisationId Scope, ImmutableArray<OrganisationId> TitleCells, string? TitleWords)
 {
     /// <summary>The last row with a day in it; what follows is the signature.</summary>
     public int LastRow { get; set; }
@@ -21,7 +21,7 @@ internal sealed record SheetPlan(int Sheet, string Name, Header Header, Letters 
 }
 
 /// <summary>The first look at the rows below a header: what only the whole column tells.</summary>
-internal sealed class Survey(SheetPlan plan, DateOnly today)
+public sealed class Survey(SheetPlan plan, DateOnly today)
 {
     private sealed class DayColumn
     {

@@ -1,9 +1,10 @@
 using System.Collections.Frozen;
+using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.OfficeFiles.Imports;
 
 /// <summary>What a column of a list can be.</summary>
-internal enum Field
+public enum Field
 {
     Unknown, Order, Remark,
     // of both lists

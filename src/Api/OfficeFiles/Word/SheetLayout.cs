@@ -1,3 +1,4 @@
+
 namespace Procedures.Api.OfficeFiles.Word;
 
 /// <summary>How papers of the Party are laid out: lengths in twentieths of a point, letters in half points. The style sheet has the same for the printed page.</summary>

@@ -9,7 +9,7 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <param name="Html">as its template printed it</param>
 /// <param name="Code">the picture of the code that leads to its step; null: it has none</param>
 /// <param name="IsAcross">the sheet lies across</param>
-internal readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsAcross = false)
+public readonly record struct WordPaper(string Html, byte[]? Code = null, bool IsAcross = false)
 {
     /// <summary>The papers of a page, each an article of the class <c>paper</c>; a <c>register</c> lies across.</summary>
     public static IReadOnlyList<WordPaper> On(string page) =>
@@ -17,7 +17,7 @@ internal readonly record struct WordPaper(string Html, byte[]? Code = null, bool
 }
 
 /// <summary>Printed papers as a Word file, to be worked on, in the layout of the Party: the words are those of the printed page, from the same template. It names no author.</summary>
-internal static class WordFile
+public static class WordFile
 {
     /// <param name="to">reads, writes and seeks</param>
     public static void Write(Stream to, string html, string title) => Write(to, [new WordPaper(html)], title);

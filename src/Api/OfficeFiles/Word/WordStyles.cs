@@ -1,6 +1,6 @@
 using DocumentFormat.OpenXml;
-using static Procedures.Api.OfficeFiles.Word.SheetLayout;
 using W = DocumentFormat.OpenXml.Wordprocessing;
+using static Procedures.Api.OfficeFiles.Word.SheetLayout;
 
 namespace Procedures.Api.OfficeFiles.Word;
 

@@ -1,15 +1,12 @@
 using System.Reflection;
 using System.Security.Claims;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Host.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Portal.Access;
 
 /// <summary>Who is asking, found once a request: the account behind the sign-in with the posts of the case clock's day.</summary>
-public sealed class CurrentViewer(IHttpContextAccessor accessor, ReferenceDataCache register, CaseClock clock)
+public sealed class CurrentViewer(IHttpContextAccessor accessor, Logins logins)
 {
     private (string Account, Viewer? Viewer)? found;
 
@@ -18,16 +15,12 @@ public sealed class CurrentViewer(IHttpContextAccessor accessor, ReferenceDataCa
 
     public Language Language => accessor.HttpContext?.Language() ?? Language.Vietnamese;
 
-    internal async Task<Viewer?> OfAsync(ClaimsPrincipal user)
+    public async Task<Viewer?> OfAsync(ClaimsPrincipal user)
     {
         if (user.FindFirstValue(AccountClaims.Account) is not { } id) return null;
         if (found is { } known && known.Account == id) return known.Viewer;
-        // another host may have ended a post, or the account, a moment ago
-        var (current, account) = await register.RefreshWithAccountAsync(id);
-        // a session from before the account was closed or its password changed is none
-        var viewer = account is { Enabled: true } && account.Stamp == (user.FindFirstValue(AccountClaims.Stamp) ?? "")
-            ? Viewer.Of(account.UserName, account.Person, account.UserName, account.Name, current.Directory, clock.Today) with { OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime), Now = clock.Now }
-            : null;
+        var viewer = await logins.ViewerAsync(id, user.FindFirstValue(AccountClaims.Stamp) ?? "");
+        if (viewer is not null) viewer = viewer with { OneTime = user.HasClaim(claim => claim.Type == AccountClaims.OneTime) };
         found = (id, viewer);
         return viewer;
     }

@@ -13,7 +13,7 @@ public readonly record struct SignInPlace(string Name, bool IsKnown);
 /// How often a password may be guessed. Whoever guesses locks the account for the place where he is, not for its owner, who has a count of his own in every
 /// browser that he used before. All other places together have a limit too, so that many addresses are no way round.
 /// </summary>
-internal sealed class Guesses : IDisposable
+public sealed class Guesses : IDisposable
 {
     public const int MostAtOnePlace = 5, MostOfStrangers = 300;
 
@@ -46,7 +46,7 @@ internal sealed class Guesses : IDisposable
 }
 
 /// <summary>Browsers remember, in a cookie that only this installation reads, who has signed in with them.</summary>
-internal sealed class KnownBrowsers(IDataProtectionProvider protection)
+public sealed class KnownBrowsers(IDataProtectionProvider protection)
 {
     private const string Cookie = "browser";
     private const int MostAccounts = 10;

@@ -16,7 +16,7 @@ public static class Policies
     /// <summary>Keeps the office's rules: the administrator, or the head of the provincial organisation board.</summary>
     public const string Rules = "rules";
 
-    internal static void Add(AuthorizationOptions options)
+    public static void Add(AuthorizationOptions options)
     {
         options.AddPolicy(SignedIn, policy => policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: false)));
         options.AddPolicy(Administrator, policy => policy.RequireAuthenticatedUser().AddRequirements(new KnownViewer(Administrator: true)));
@@ -28,12 +28,12 @@ public static class Policies
 }
 
 /// <summary>The signed-in account is enabled here and, if asked, holds the administrator's post today.</summary>
-internal sealed record KnownViewer(bool Administrator, bool OneTime = false) : IAuthorizationRequirement
+public sealed record KnownViewer(bool Administrator, bool OneTime = false) : IAuthorizationRequirement
 {
     public bool KeepsRules { get; init; }
 }
 
-internal sealed class KnownViewerHandler(IHttpContextAccessor accessor) : AuthorizationHandler<KnownViewer>
+public sealed class KnownViewerHandler(IHttpContextAccessor accessor) : AuthorizationHandler<KnownViewer>
 {
     protected override async Task HandleRequirementAsync(AuthorizationHandlerContext context, KnownViewer requirement)
     {

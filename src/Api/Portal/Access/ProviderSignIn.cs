@@ -1,17 +1,26 @@
 using Microsoft.AspNetCore.Authentication;
+using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 
 namespace Procedures.Api.Portal.Access;
 
 /// <summary>The way over to the identity provider, and out of it. A provider that does not answer keeps nobody from a page of ours.</summary>
-internal static partial class ProviderSignIn
+public static partial class ProviderSignIn
 {
-    public static async Task<IResult> BeginAsync(HttpContext http, IConfiguration configuration, ILogger<OpenIdConnectAnswers> log, string? to)
+    public const string Scheme = "OpenIdConnect";
+
+    /// <summary>Somebody whom the provider has vouched for and of whom it is not known yet who he is here.</summary>
+    public const string Linking = "linking";
+
+    /// <summary>The one token that is kept, to sign out with.</summary>
+    public const string IdToken = "id_token";
+
+    public static async Task<IResult> BeginAsync(HttpContext http, IConfiguration configuration, ILogger<SignIns> log, string? to)
     {
         if (!configuration.NamesIdentityProvider()) return Results.LocalRedirect(Addresses.With("/sign-in", ("to", to)));
         try
         {
-            await http.ChallengeAsync(OpenIdConnectRegistration.Scheme, new AuthenticationProperties { RedirectUri = Addresses.Local(to) });
+            await http.ChallengeAsync(Scheme, new AuthenticationProperties { RedirectUri = Addresses.Local(to) });
             return Results.Empty;
         }
         catch (InvalidOperationException away)
@@ -24,17 +33,17 @@ internal static partial class ProviderSignIn
     /// <summary>Ends the session here. Returns where the browser signs out at the provider too, if it came in that way.</summary>
     public static async Task<string?> SignOutAsync(HttpContext http, IConfiguration configuration)
     {
-        var there = configuration.NamesIdentityProvider() && await http.GetTokenAsync(OpenIdConnectAnswers.IdToken) is not null;
+        var there = configuration.NamesIdentityProvider() && await http.GetTokenAsync(IdToken) is not null;
         await http.SignOutAsync();
         if (!there) return null;
         var end = new AuthenticationProperties();
         try
         {
-            await http.SignOutAsync(OpenIdConnectRegistration.Scheme, end);
+            await http.SignOutAsync(Scheme, end);
         }
         catch (InvalidOperationException away)
         {
-            IsAway(http.RequestServices.GetRequiredService<ILogger<OpenIdConnectAnswers>>(), away);
+            IsAway(http.RequestServices.GetRequiredService<ILogger<SignIns>>(), away);
         }
         return end.RedirectUri;
     }

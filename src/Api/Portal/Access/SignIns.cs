@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Identity;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Host.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Running;
@@ -15,18 +14,8 @@ namespace Procedures.Api.Portal.Access;
 /// Checks the password of a local account. The same answer for a wrong name and a wrong password, after the same work. On the real clock: a demo's clock may
 /// be moved, a guesser's may not.
 /// </summary>
-public sealed class SignIns
+public sealed class SignIns(Logins logins, Guesses guesses, KnownBrowsers browsers, TimeProvider clock)
 {
-    private static readonly PasswordHasher<string> Hasher = new();
-    private static readonly string NobodysHash = Hasher.HashPassword("", Guid.NewGuid().ToString());
-
-    private readonly AccountStore accounts;
-    private readonly Guesses guesses;
-    private readonly KnownBrowsers browsers;
-    private readonly TimeProvider clock;
-
-    internal SignIns(AccountStore accounts, Guesses guesses, KnownBrowsers browsers, TimeProvider clock) => (this.accounts, this.guesses, this.browsers, this.clock) = (accounts, guesses, browsers, clock);
-
     public static readonly Refusal WrongPassword = new("wrong-password", "Tên đăng nhập hoặc mật khẩu không đúng.", "The user name or the password is wrong.");
     public static readonly Refusal TooManyFailures = new("locked",
         "Ở đây đã nhập sai nhiều lần. Đề nghị thử lại sau 5 phút, hoặc đăng nhập ở máy đã dùng trước đây.", "Too many failures here. Try again in five minutes, or in a browser that you used before.");
@@ -38,27 +27,23 @@ public sealed class SignIns
         return new("one-time-over", $"Mật khẩu dùng một lần này đã hết hạn ngày {last}. Đề nghị người quản trị cấp lại.", $"This one-time password was good until {last}. Ask the administrator for a new one.");
     }
 
-    public static string Hash(string password) => Hasher.HashPassword("", Passwords.Written(password));
-
-    public static bool Matches(Account account, string password) => FormThatFits(account.PasswordHash!, password) is not null;
-
     /// <summary>The account, or why not.</summary>
     public async Task<(Account? Account, Refusal? Refusal)> CheckAsync(HttpContext http, string userName, string password)
     {
-        userName = AccountStore.Key(userName);
+        userName = Logins.KeyOf(userName);
         if (userName.Length is 0 or > 100 || password.Length is 0 or > 1000) return (null, WrongPassword);
         var place = browsers.PlaceOf(http, userName);
         if (guesses.AreSpent(userName, place)) return (null, TooManyFailures);
-        var account = await accounts.FindAsync(userName, http.RequestAborted);
+        var account = await logins.FindAsync(userName, http.RequestAborted);
         // a quick hash must not tell that there is such an account: the slow work is done for everybody
-        if (account?.PasswordHash is null || OneTimePasswords.IsHash(account.PasswordHash)) FormThatFits(NobodysHash, password);
-        var form = account is { Enabled: true, PasswordHash: { } hash } ? FormThatFits(hash, password) : null;
+        if (account?.PasswordHash is null || OneTimePasswords.IsHash(account.PasswordHash)) PasswordHashes.CheckAgainstNobody(password);
+        var form = account is { Enabled: true, PasswordHash: { } hash } ? PasswordHashes.FormThatFits(hash, password) : null;
         if (form is null) guesses.Count(userName, place);
         // looked at again: of many guesses at once no more are answered than of one after the other
         if (guesses.AreSpent(userName, place) && form is not null) return (null, TooManyFailures);
         if (form is null) return (null, WrongPassword);
         if (account is { OneTime: true, OneTimeUntil: { } until } && Instant.From(clock.GetUtcNow()) >= until) return (null, OneTimeOver(until));
-        if (!OneTimePasswords.IsHash(account!.PasswordHash) && form != Passwords.Written(password)) await accounts.RenewHashAsync(account, Hash(password));
+        if (!OneTimePasswords.IsHash(account!.PasswordHash) && form != Credentials.Normalized(password)) await logins.RenewHashAsync(account, password);
         if (!http.IsApi()) browsers.Remember(http, userName);
         return (account, null);
     }
@@ -78,9 +63,4 @@ public sealed class SignIns
 
     public static ClaimsPrincipal Principal(Account account) =>
         new(new ClaimsIdentity(AccountClaims.Of(account.UserName, account.Name, account.Stamp, account.OneTime), CookieAuthenticationDefaults.AuthenticationScheme, AccountClaims.Name, null));
-
-    /// <summary>The letters of which the hash was made: as they are written, or as an earlier version took them from the keyboard. Null: another password.</summary>
-    private static string? FormThatFits(string hash, string password) => OneTimePasswords.IsHash(hash)
-        ? OneTimePasswords.Matches(hash, password) ? password : null
-        : new[] { Passwords.Written(password), password }.Distinct(StringComparer.Ordinal).FirstOrDefault(form => Hasher.VerifyHashedPassword("", hash, form) != PasswordVerificationResult.Failed);
 }

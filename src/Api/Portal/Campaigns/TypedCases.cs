@@ -26,12 +26,12 @@ internal static class TypedCases
     }
 
     /// <summary>Keeps what was typed with what is kept of the sheet: fields that have no place in the table stay as they were.</summary>
-    public static async Task KeepAsync(BulkCompletionView sheet, IFormCollection form, SheetDraftStore drafts, Viewer viewer)
+    public static async Task KeepAsync(BulkCompletionView sheet, IFormCollection form, SheetDrafts drafts, Viewer viewer)
     {
         var key = sheet.Sheet!.Value;
-        var all = JsonNode.Parse((await drafts.FindAsync(viewer.Person, key))?.Data.GetRawText() ?? "{}")!.AsObject();
+        var all = JsonNode.Parse((await drafts.FindAsync(viewer, key))?.Data.GetRawText() ?? "{}")!.AsObject();
         foreach (var (name, value) in JsonNode.Parse(new SheetForm(sheet, form).ToDraft().GetRawText())!.AsObject()) all[name] = value?.DeepClone();
-        await drafts.SaveAsync(viewer.Person, key, JsonSerializer.SerializeToElement(all), null);
+        await drafts.SaveAsync(viewer, key, JsonSerializer.SerializeToElement(all), null);
     }
 
     /// <returns>how many were completed, and what is wrong with the others</returns>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Database;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -18,10 +17,10 @@ public sealed record Account(string UserName, string? PasswordHash, PersonId Per
     public Instant? OneTimeUntil { get; init; }
 
     /// <summary>With a password that somebody else gives out: the one before ends, and so does every session.</summary>
-    internal Account WithOneTime(string? hash, Instant until) => this with { PasswordHash = hash, OneTime = true, OneTimeUntil = until, Stamp = Passwords.Stamp() };
+    public Account WithOneTime(string? hash, Instant until) => this with { PasswordHash = hash, OneTime = true, OneTimeUntil = until, Stamp = Credentials.NewStamp() };
 }
 
-public sealed class AccountStore
+public sealed class AccountStore(IDatabase database)
 {
     private const string Columns = "a.user_name, a.password_hash, a.person, a.enabled, coalesce(p.name, a.user_name), a.issuer, a.sub, p.email, a.place, a.stamp, a.one_time, a.one_time_until from accounts a left join persons p on p.id = a.person";
 
@@ -39,10 +38,6 @@ public sealed class AccountStore
     private static readonly Statement PutHash = new("update accounts set password_hash = $3 where user_name = $1 and password_hash = $2", Str, Str, Str);
     private static readonly Statement PutEmail = new("update persons set email = $2 where id = $1", Int, Str);
 
-    private readonly IStore store;
-
-    internal AccountStore(IStore store) => this.store = store;
-
     public async Task<Account?> FindAsync(string userName, CancellationToken cancel = default) => await OneAsync(ByName.With(Key(userName)), cancel);
 
     /// <summary>By the identity provider and its own name for the person; never by an address, which may change hands.</summary>
@@ -54,7 +49,7 @@ public sealed class AccountStore
     public async Task<IReadOnlyList<Account>> AllAsync(CancellationToken cancel = default)
     {
         var all = new List<Account>();
-        await store.ReadAsync(cancel, ReadingAll(all.Add));
+        await database.ReadAsync(cancel, ReadingAll(all.Add));
         return all;
     }
 
@@ -62,7 +57,7 @@ public sealed class AccountStore
     public async Task<ImmutableArray<Account>> DemoAsync(int limit = 200, CancellationToken cancel = default)
     {
         var accounts = ImmutableArray.CreateBuilder<Account>();
-        await store.ReadAsync(cancel, new Query(InOrder.With(limit), row => accounts.Add(Read(row))));
+        await database.ReadAsync(cancel, new Query(InOrder.With(limit), row => accounts.Add(Read(row))));
         return accounts.ToImmutable();
     }
 
@@ -71,7 +66,7 @@ public sealed class AccountStore
     {
         var names = new Dictionary<PersonId, string>();
         if (persons.Count > 0)
-            await store.ReadAsync(cancel, [.. ByPersons.Of(persons, row => names.TryAdd(row.Person(2), row.Text(0)))]);
+            await database.ReadAsync(cancel, [.. ByPersons.Of(persons, row => names.TryAdd(row.Person(2), row.Text(0)))]);
         return names;
     }
 
@@ -79,11 +74,11 @@ public sealed class AccountStore
     {
         List<Call> calls = [Putting(account)];
         if (account.Email is { } email) calls.Add(PutEmail.With(account.Person, email));
-        return store.WriteAsync(calls, cancel);
+        return database.WriteAsync(calls, cancel);
     }
 
     /// <summary>The same password under another hash, unless it was changed meanwhile.</summary>
-    internal Task RenewHashAsync(Account account, string hash) => store.WriteAsync([PutHash.With(account.UserName, account.PasswordHash, hash)], default);
+    public Task RenewHashAsync(Account account, string hash) => database.WriteAsync([PutHash.With(account.UserName, account.PasswordHash, hash)], default);
 
     internal static Call Putting(Account account) => Put.With(
         Key(account.UserName), account.PasswordHash, account.Person, account.Enabled, account.Issuer, account.Sub, account.Place, account.Stamp, account.OneTime, account.OneTime ? account.OneTimeUntil : null);
@@ -96,12 +91,12 @@ public sealed class AccountStore
     internal static Query ReadingAll(Action<Account> each) => new(All.With(), row => each(Read(row)));
 
     /// <summary>As it is stored and compared, whichever way the keyboard gives its letters.</summary>
-    internal static string Key(string userName) => Passwords.Written(string.Concat(userName.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter)))).Trim().ToLowerInvariant();
+    public static string Key(string userName) => Credentials.Normalized(string.Concat(userName.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter)))).Trim().ToLowerInvariant();
 
     private async Task<Account?> OneAsync(Call call, CancellationToken cancel)
     {
         Account? found = null;
-        await store.ReadAsync(cancel, new Query(call, row => found ??= Read(row)));
+        await database.ReadAsync(cancel, new Query(call, row => found ??= Read(row)));
         return found;
     }
 

@@ -17,7 +17,7 @@ public sealed record AuditLogEntry(
 /// The protocol of acts on accounts, posts and the register. An entry is written in the commit of its act. Taking its number is the lock by which such acts
 /// follow each other over all hosts: each sees what the one before it wrote, and numbers have no gaps.
 /// </summary>
-internal static class AuditLog
+public static class AuditLog
 {
     private static readonly Statement Add = new(
         """

@@ -1,10 +1,9 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Database;
 
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>What lets somebody act as a user without his password: the key of tokens, the keys of cookies, and the stamp of each account.</summary>
-internal static class SignInKeys
+public static class SignInKeys
 {
     /// <summary>The row of the settings that holds the key of access tokens.</summary>
     public const string TokenKeySetting = "access-token-key";
@@ -14,10 +13,10 @@ internal static class SignInKeys
     private static readonly Statement PutStamp = new("update accounts set stamp = $2 where user_name = $1", Column.Str, Column.Str);
 
     /// <summary>Ends every session and token, in one transaction. The next host that starts makes new keys.</summary>
-    public static async Task ReplaceAsync(IStore store, CancellationToken cancel = default)
+    public static async Task ReplaceAsync(IDatabase database, CancellationToken cancel = default)
     {
         List<Call> calls = [DropTokenKey.With(), DropCookieKeys.With()];
-        await store.ReadAsync(cancel, AccountStore.ReadingAll(account => calls.Add(PutStamp.With(account.UserName, Passwords.Stamp()))));
-        await store.WriteAsync(calls, cancel);
+        await database.ReadAsync(cancel, AccountStore.ReadingAll(account => calls.Add(PutStamp.With(account.UserName, Credentials.NewStamp()))));
+        await database.WriteAsync(calls, cancel);
     }
 }

@@ -6,7 +6,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>Data protection keys in the database: every host reads the same, and a new machine keeps the sign-ins.</summary>
-internal sealed class StoredKeys(IStore store) : IXmlRepository
+internal sealed class StoredKeys(IDatabase database) : IXmlRepository
 {
     private static readonly Statement Read = new("select xml from data_protection_keys order by name");
     private static readonly Statement Add = new("insert into data_protection_keys (name, xml) values ($1, $2) on conflict (name) do nothing", Str, Str);
@@ -14,10 +14,10 @@ internal sealed class StoredKeys(IStore store) : IXmlRepository
     public IReadOnlyCollection<XElement> GetAllElements()
     {
         var keys = new List<XElement>();
-        store.ReadAsync(CancellationToken.None, new Query(Read.With(), row => keys.Add(XElement.Parse(row.Text(0))))).GetAwaiter().GetResult();
+        database.ReadAsync(CancellationToken.None, new Query(Read.With(), row => keys.Add(XElement.Parse(row.Text(0))))).GetAwaiter().GetResult();
         return keys;
     }
 
     public void StoreElement(XElement element, string friendlyName) =>
-        store.WriteAsync([Add.With(friendlyName, element.ToString(SaveOptions.DisableFormatting))]).GetAwaiter().GetResult();
+        database.WriteAsync([Add.With(friendlyName, element.ToString(SaveOptions.DisableFormatting))]).GetAwaiter().GetResult();
 }

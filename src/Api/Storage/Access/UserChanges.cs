@@ -53,7 +53,7 @@ public sealed class UserChanges
     private IReadOnlyCollection<Absence>? absences;
     private int nextPost;
 
-    internal UserChanges(ITransaction session, OrganisationDirectory directory, CaseClock clock) => (this.session, Directory, this.clock) = (session, directory, clock);
+    public UserChanges(ITransaction session, OrganisationDirectory directory, CaseClock clock) => (this.session, Directory, this.clock) = (session, directory, clock);
 
     /// <summary>The posts and absences before the act.</summary>
     public OrganisationDirectory Directory { get; }
@@ -108,7 +108,7 @@ public sealed class UserChanges
     }
 
     /// <summary>Whether a case that only its circle knows, or a removal from a post not long ago, keeps somebody from another one.</summary>
-    internal async Task<bool> IsBarredAsync(PersonId person, DateOnly from, ReferenceData current)
+    public async Task<bool> IsBarredAsync(PersonId person, DateOnly from, ReferenceData current)
     {
         var facts = new FactLoader(session.ReadAsync, clock.Now);
         if ((bool)(await facts.LoadAsync(new UnderReviewFact(person, default)))!) return true;

@@ -7,7 +7,6 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Api.Storage.Secrecy;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Access;
 
@@ -32,17 +31,17 @@ public sealed class UserStore
     private const int MostOrganisations = 50;
     private const string OfPapers = "paper-%";
 
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly ReferenceDataCache register;
     private readonly CaseClock clock;
     private readonly SealedCursor cursors;
 
-    internal UserStore(IStore store, ReferenceDataCache register, CaseClock clock, IDataProtectionProvider? protection = null) => (this.store, this.register, this.clock, cursors) = (store, register, clock, new(protection));
+    public UserStore(IDatabase database, ReferenceDataCache register, CaseClock clock, IDataProtectionProvider? protection = null) => (this.database, this.register, this.clock, cursors) = (database, register, clock, new(protection));
 
     /// <summary>Accounts by user name.</summary>
     public async Task<UserListing> AccountsAsync(UserFilter filter, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = db.Accounts.Join(db.Persons, account => account.Person, person => person.Id, (account, person) => new Found { Account = account, Person = person });
         if (filter.Enabled is { } enabled) rows = rows.Where(row => row.Account.Enabled == enabled);
         if (filter.Within is { } units) rows = rows.Where(Gate.WithinAny<Found>(units, row => row.Person.UnitPath));
@@ -63,7 +62,7 @@ public sealed class UserStore
     /// <summary>The first people of the register who fit and have no account.</summary>
     public async Task<ImmutableArray<UserRow>> WithoutAccountAsync(string words, int limit = 20, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var page = await db.Persons.Matching(words, row => row.Search).Where(row => !db.Accounts.Any(account => account.Person == row.Id))
             .OrderBy(row => row.Sorted).ThenBy(row => row.Id).Take(limit).ToListAsync(cancel);
         return [.. page.Select(row => Of(row, null))];
@@ -71,7 +70,7 @@ public sealed class UserStore
 
     public async Task<UserRow?> FindAsync(PersonId person, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await db.Persons.FirstOrDefaultAsync(row => row.Id == person, cancel) is { } found
             ? Of(found, await db.Accounts.Where(row => row.Person == person).OrderByDescending(row => row.Enabled).ThenBy(row => row.UserName).FirstOrDefaultAsync(cancel)) : null;
     }
@@ -80,7 +79,7 @@ public sealed class UserStore
     /// <param name="act">only acts of this name</param>
     public async Task<(ImmutableArray<AuditLogRow> Items, string? Next)> ProtocolAsync(PersonId? person = null, string? cursor = null, int size = 50, string? act = null, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         IQueryable<AdministrationActRow> rows = db.AdministrationActs;
         if (person is { } one) rows = rows.Where(row => row.Person == one);
         if (act is not null) rows = rows.Where(row => row.Act == act);
@@ -92,17 +91,17 @@ public sealed class UserStore
     }
 
     /// <summary>What people did to the register: to an organisation itself, or to the persons named by the entries' numbers. Latest first.</summary>
-    internal async Task<ImmutableArray<AuditLogRow>> ActsAsync(OrganisationId? organisation, IReadOnlyCollection<int> numbers, CancellationToken cancel = default)
+    public async Task<ImmutableArray<AuditLogRow>> ActsAsync(OrganisationId? organisation, IReadOnlyCollection<int> numbers, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         // what was done to papers stands with each of them
         return await LatestAsync(organisation is { } at ? db.AdministrationActs.Where(row => row.Organisation == at && row.Person == default(PersonId) && !EF.Functions.Like(row.Act, OfPapers)) : db.AdministrationActs.Where(row => numbers.Contains(row.Number)), cancel);
     }
 
     /// <summary>What people did to a number of an issuer's register. Latest first.</summary>
-    internal async Task<ImmutableArray<AuditLogRow>> PaperActsAsync(OrganisationId issuer, string number, CancellationToken cancel = default)
+    public async Task<ImmutableArray<AuditLogRow>> PaperActsAsync(OrganisationId issuer, string number, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await LatestAsync(db.AdministrationActs.Where(row => row.Organisation == issuer && row.Person == default(PersonId) && EF.Functions.Like(row.Act, OfPapers) && row.OtherName == number), cancel);
     }
 
@@ -113,7 +112,7 @@ public sealed class UserStore
     /// <summary>The organisations whose names fit, and who holds posts there.</summary>
     private async Task<(OrganisationId[], PersonId[])> AtAsync(string words, CancellationToken cancel)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var organisations = await db.Organisations.Matching(words, row => row.Search).OrderBy(row => row.Code).Take(MostOrganisations).Select(row => row.Id).ToArrayAsync(cancel);
         var there = organisations.ToHashSet();
         return (organisations, [.. register.Current.Directory.AllPosts.Where(post => there.Contains(post.Organisation) && post.Covers(clock.Today)).Select(post => post.Person).Distinct()]);

@@ -5,16 +5,10 @@ using Procedures.Api.Storage.Running;
 namespace Procedures.Api.Storage.Access;
 
 /// <summary>Runs acts on accounts, posts and absences, one at a time over all hosts: each sees what the one before it wrote, so that two administrators cannot remove each other.</summary>
-public sealed class UserTransactions
+public sealed class UserTransactions(IDatabase database, ReferenceDataCache register, CaseClock clock)
 {
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-
-    internal UserTransactions(IStore store, ReferenceDataCache register, CaseClock clock) => (this.store, this.register, this.clock) = (store, register, clock);
-
     /// <summary>What the act does not commit was never there.</summary>
-    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act) => store.RunAsync(async session =>
+    public Task<T> RunAsync<T>(Func<UserChanges, Task<T>> act) => database.RunAsync(async session =>
     {
         // the lock; how many entries there will be is known later, and their numbers have no gaps
         await AuditLog.NextAsync(session, 0);

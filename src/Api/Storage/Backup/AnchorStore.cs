@@ -33,7 +33,7 @@ public sealed record AnchorReport(int Anchors, int Entries, ImmutableArray<Ancho
 }
 
 /// <summary>Seals the entries of all cases, day by day, and looks whether the seals still hold.</summary>
-public sealed class AnchorStore
+public sealed class AnchorStore(IDatabase database)
 {
     private static readonly Statement ReadLast = new("select until, entries, cases, hash from anchors order by until desc limit 1");
     private static readonly Statement ReadAll = new("select until, entries, cases, hash from anchors order by until");
@@ -43,22 +43,18 @@ public sealed class AnchorStore
     // not "on conflict": of two hosts the second must be told
     private static readonly Statement Insert = new("insert into anchors (until, entries, cases, hash) values ($1, $2, $3, $4)", Long, Int, Int, Bytes);
 
-    private readonly IStore store;
-
-    internal AnchorStore(IStore store) => this.store = store;
-
     /// <summary>Seals what was written before <paramref name="until"/> and is not sealed yet; null when that was done already, by this host or another.</summary>
     public async Task<Anchor?> TakeAsync(Instant until, CancellationToken cancel = default)
     {
         Anchor? last = null;
-        await store.ReadAsync(cancel, new Query(ReadLast.With(), row => last = ReadAnchor(row)));
+        await database.ReadAsync(cancel, new Query(ReadLast.With(), row => last = ReadAnchor(row)));
         if (last is not null && last.Until >= until) return null;
         using var seal = new Seal(last, until);
-        await store.ReadAsync(cancel, new Query(ReadStretch.With(last?.Until ?? new Instant(long.MinValue), until), row => seal.Add(row.Case(0), row.Int(1), row.Bytes(2))));
+        await database.ReadAsync(cancel, new Query(ReadStretch.With(last?.Until ?? new Instant(long.MinValue), until), row => seal.Add(row.Case(0), row.Int(1), row.Bytes(2))));
         var anchor = seal.Close();
         try
         {
-            await store.WriteAsync([Insert.With(anchor.Until, anchor.Entries, anchor.Cases, anchor.Hash.ToArray())], cancel);
+            await database.WriteAsync([Insert.With(anchor.Until, anchor.Entries, anchor.Cases, anchor.Hash.ToArray())], cancel);
             return anchor;
         }
         catch (LostRace)
@@ -72,7 +68,7 @@ public sealed class AnchorStore
     {
         var before = Cursor.ReadPlace(cursor) is var (until, _) ? until : long.MaxValue;
         var page = new List<Anchor>(size + 1);
-        await store.ReadAsync(cancel, new Query(ReadPage.With(before, size + 1), row => page.Add(ReadAnchor(row))));
+        await database.ReadAsync(cancel, new Query(ReadPage.With(before, size + 1), row => page.Add(ReadAnchor(row))));
         return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Until.Milliseconds, "") : null);
     }
 
@@ -80,12 +76,12 @@ public sealed class AnchorStore
     public async Task<AnchorReport> CheckAsync(CancellationToken cancel = default)
     {
         var anchors = new List<Anchor>();
-        await store.ReadAsync(cancel, new Query(ReadAll.With(), row => anchors.Add(ReadAnchor(row))));
+        await database.ReadAsync(cancel, new Query(ReadAll.With(), row => anchors.Add(ReadAnchor(row))));
         if (anchors.Count == 0) return new(0, 0, []);
         // each is held against the one before as it stands, so that a broken one does not break all that follow
         var seals = anchors.Select((anchor, index) => new Seal(index == 0 ? null : anchors[index - 1], anchor.Until)).ToArray();
         var ends = anchors.Select(anchor => anchor.Until.Milliseconds).ToArray();
-        await store.ReadAsync(cancel, new Query(ReadSealed.With(anchors[^1].Until), row =>
+        await database.ReadAsync(cancel, new Query(ReadSealed.With(anchors[^1].Until), row =>
         {
             var place = Array.BinarySearch(ends, row.Long(3));
             seals[place >= 0 ? place + 1 : ~place].Add(row.Case(0), row.Int(1), row.Bytes(2));

@@ -3,7 +3,7 @@ using Procedures.Api.Storage.Database;
 namespace Procedures.Api.Storage.Backup;
 
 /// <summary>The key under which backups are encrypted. It stands in the settings and in no backup: who has a file alone has nothing, and who has lost the key neither.</summary>
-internal sealed class BackupKey(IConfiguration configuration)
+public sealed class BackupKey(IConfiguration configuration)
 {
     private const string Setting = "Backup:Key";
     private const int Least = 24;

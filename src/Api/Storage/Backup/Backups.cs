@@ -11,9 +11,14 @@ namespace Procedures.Api.Storage.Backup;
 /// A backup is a SQLite file, whichever database it is of: it needs no tools on the server, can be verified where it lies, and is restored into either. It is the
 /// database of one moment, and nobody waits while it is written. With a key of the settings it is encrypted; with need-to-know cases in it there is none without.
 /// </summary>
-internal sealed class Backups(IStore store, BackupKey key)
+public sealed class Backups
 {
     private const string Log = "-wal";
+
+    private readonly IStore store;
+    private readonly BackupKey key;
+
+    internal Backups(IStore store, BackupKey key) => (this.store, this.key) = (store, key);
 
     // every host that starts notes some
     private static readonly Statement AnySetting = new("select 1 from settings limit 1");

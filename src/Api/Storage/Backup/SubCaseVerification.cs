@@ -1,7 +1,6 @@
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Campaigns;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 
@@ -13,10 +12,10 @@ internal static class SubCaseVerification
     private static readonly Statement ReadRow = new($"select grassroots, unit_path, state, result, done_on, late, next_due, added, undone_by, structure, shown, {SubCaseStatements.Days} from sub_cases where case_id = $1", Case);
 
     /// <summary>What does not agree; null when all does.</summary>
-    public static async Task<string?> RowAsync(IStore store, CaseState @case, CancellationToken cancel)
+    public static async Task<string?> RowAsync(IDatabase database, CaseState @case, CancellationToken cancel)
     {
         string? fault = "is in no campaign's scope";
-        await store.ReadAsync(cancel, new Query(ReadRow.With(@case.Id), row =>
+        await database.ReadAsync(cancel, new Query(ReadRow.With(@case.Id), row =>
         {
             // the way follows the tree, and who was taken out of the scope stays out
             var expected = SubCaseCalls.RowOf(@case, row.Text(1), row.Organisation(0))! with { Added = row.Flag(7) };
@@ -31,10 +30,10 @@ internal static class SubCaseVerification
     }
 
     /// <summary>Sums that are not those of their rows.</summary>
-    public static async Task<List<string>> SumsAsync(IStore store, CancellationToken cancel)
+    public static async Task<List<string>> SumsAsync(IDatabase database, CancellationToken cancel)
     {
         var wrong = new List<string>();
-        await store.ReadAsync(cancel, new Query(SubCaseStatements.ReadWrong.With(), row =>
+        await database.ReadAsync(cancel, new Query(SubCaseStatements.ReadWrong.With(), row =>
             wrong.Add($"campaign {row.Case(0)}: \"{row.Text(3)}\" of organisation {row.Organisation(2)} is {-row.Int(4)} more than its rows say")));
         return wrong;
     }

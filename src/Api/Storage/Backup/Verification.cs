@@ -25,7 +25,7 @@ public sealed record VerifyReport(int Cases, int Entries, int WorkItems, int Dea
 /// a pure function of the entries; where they are not, somebody has written past the product. Who keeps the server is outside the circle of a need-to-know case: it is
 /// looked at like all others, stands in no number, and one that does not agree has a mark and nothing else.
 /// </summary>
-public sealed class Verification
+public sealed class Verification(IDatabase database, ReferenceDataCache register, AnchorStore anchors, SettingStore settings)
 {
     private const int Block = 200;
 
@@ -47,13 +47,6 @@ public sealed class Verification
     private static readonly Statement CountRecordsAt = new("select count(*) from records where organisation = $1 and cause = $2", Int, Str);
     private static readonly Statement CountMemberRows = new("select count(*) from member_rows where cause = $1", Str);
 
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly AnchorStore anchors;
-    private readonly SettingStore settings;
-
-    internal Verification(IStore store, ReferenceDataCache register, AnchorStore anchors, SettingStore settings) => (this.store, this.register, this.anchors, this.settings) = (store, register, anchors, settings);
-
     public async Task<VerifyReport> RunAsync(TextWriter? log = null, CancellationToken cancel = default)
     {
         await register.RefreshAsync(cancel);
@@ -62,7 +55,7 @@ public sealed class Verification
         while (true)
         {
             var ids = new List<CaseId>(Block);
-            await store.ReadAsync(cancel, new Query(ReadIds.With(last, Block), row => ids.Add(row.Case(0))));
+            await database.ReadAsync(cancel, new Query(ReadIds.With(last, Block), row => ids.Add(row.Case(0))));
             foreach (var id in ids)
             {
                 var (one, restricted) = await LookAsync(id);
@@ -73,7 +66,7 @@ public sealed class Verification
             if (ids.Count < Block) break;
             last = ids[^1];
         }
-        foreach (var fault in await SubCaseVerification.SumsAsync(store, cancel)) count.Add(fault);
+        foreach (var fault in await SubCaseVerification.SumsAsync(database, cancel)) count.Add(fault);
         var sealedEntries = await anchors.CheckAsync(cancel);
         count.Anchors = sealedEntries.Anchors;
         foreach (var broken in sealedEntries.Broken) count.Add($"the anchor of {broken.Day:yyyy-MM-dd} does not agree: an entry written until then was changed, added or taken away");
@@ -103,7 +96,7 @@ public sealed class Verification
         var (previous, broken, destroyed) = (EventChain.Start, (int?)null, false);
         var rows = new Rows();
         var openings = new List<(byte[] Key, string? Period)>();
-        await store.ReadAsync(cancel,
+        await database.ReadAsync(cancel,
             new Query(ReadCase.With(id), row =>
             {
                 (unitPath, head, version, status, restricted) = (row.Text(1), row.Bytes(2), row.Int(3), row.Text(4), ((Confidentiality)row.Int(6)).IsNeedToKnow());
@@ -168,7 +161,7 @@ public sealed class Verification
             : openings.Count > 0) count.Add(id, "what it was opened for is not what its first entry says");
         if (state!.Version != version || CaseStatusNames.NameOf(state.Status) != status) count.Add(id, "version or status is not that of the state");
         rows.Compare(replayed, unitPath, id, count);
-        if (state.Parent is not null && await SubCaseVerification.RowAsync(store, state, cancel) is { } fault) count.Add(id, fault);
+        if (state.Parent is not null && await SubCaseVerification.RowAsync(database, state, cancel) is { } fault) count.Add(id, fault);
         return restricted;
     }
 
@@ -179,7 +172,7 @@ public sealed class Verification
         var effects = all.OfType<MemberEffect>().Count();
         var found = 0;
         if (effects == 0) return;
-        await store.ReadAsync(cancel, new Query(CountMemberRows.With(StepRows.CauseOf(id, entry.Number)), row => found = row.Int(0)));
+        await database.ReadAsync(cancel, new Query(CountMemberRows.With(StepRows.CauseOf(id, entry.Number)), row => found = row.Int(0)));
         count.MemberRows += found;
         if (found < effects) count.Add(id, $"entry {entry.Number} changed the register {effects} times, the register has {found} rows of it");
     }
@@ -190,7 +183,7 @@ public sealed class Verification
         {
             var found = 0;
             var cause = StepRows.CauseOf(id, entry.Number);
-            await store.ReadAsync(cancel, new Query(of.Key.Organisation is { } at ? CountRecordsAt.With(at, cause) : CountRecordsOf.With(of.Key.Person, cause), row => found = row.Int(0)));
+            await database.ReadAsync(cancel, new Query(of.Key.Organisation is { } at ? CountRecordsAt.With(at, cause) : CountRecordsOf.With(of.Key.Person, cause), row => found = row.Int(0)));
             if (found != of.Count()) count.Add(id, $"entry {entry.Number} noted {of.Count()} things, the register has {found} of them");
         }
     }

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Campaigns;
 using Procedures.Definitions;
@@ -14,15 +14,24 @@ namespace Procedures.Api.Storage.Campaigns;
 /// <summary>A campaign from its launch on.</summary>
 /// <param name="Id">the launching case</param>
 /// <param name="Total">how many cases there were to open</param>
-internal sealed record StoredCampaign(CaseId Id, string Step, string Name, string Version, OrganisationId Organisation, Confidentiality Class, string State, Instant LaunchedAt, int Total, CampaignLaunched Launch, int Moves, int Told);
+public sealed record StoredCampaign(CaseId Id, string Step, string Name, string Version, OrganisationId Organisation, Confidentiality Class, string State, Instant LaunchedAt, int Total, CampaignLaunched Launch, int Moves, int Told);
 
 /// <summary>Somebody in a scope for whom a case is still to be opened.</summary>
 /// <param name="UnitPath">where he was when the scope was laid down, or moved last</param>
-internal readonly record struct PlannedRow(long Row, OrganisationId Organisation, PersonId? Person, string UnitPath, OrganisationId Grassroots, bool Added);
+public readonly record struct PlannedRow(long Row, OrganisationId Organisation, PersonId? Person, string UnitPath, OrganisationId Grassroots, bool Added);
 
 /// <summary>The tables of campaigns. What a board shows is read here and never out of a case.</summary>
-internal sealed class CampaignStore(IStore store)
+public sealed class CampaignStore(IDatabase database)
 {
+    private static readonly Statement ReadWork = new(
+        "select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.person = $3 and a.box in ('mine', 'queue') limit 1", Case, Str, Int);
+    private static readonly ManyStatement ReadOwn = new(
+        "select distinct c.case_id from campaigns c where c.case_id in ($keys) and exists (select 1 from sub_cases s where s.parent = c.case_id and s.unit_path >= $1 and s.unit_path < $2)", Case, Str, Str);
+    private static readonly Statement ReadKeepers = new(
+        """
+        select distinct a.person, p.name from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join persons p on p.id = a.person
+        where w.case_id = $1 and w.step = $2 and w.state = 'open' and a.box in ('mine', 'queue') order by a.person
+        """, Case, Str);
     private const int ListSize = 50;
     private const string Columns = "case_id, step, name, definition_version, organisation, class, state, launched_at, total, launch, moves, told";
 
@@ -66,7 +75,7 @@ internal sealed class CampaignStore(IStore store)
         Case, Str, Long, Int, Int, Str, Int, Str, Flag, Flag, Str) { PutsRow = true };
 
     // whom somebody is taking out of the scope just now is looked at again later
-    private readonly Statement holdPlanned = new($"{ReadPlanned.Sql}{store.SkipLocked}", ReadPlanned.Columns);
+    private readonly Statement holdPlanned = new($"{ReadPlanned.Sql}{database.SkipLocked}", ReadPlanned.Columns);
 
     /// <summary>Those whose scope or cases are not complete yet.</summary>
     public Task<ImmutableArray<StoredCampaign>> UnfinishedAsync(CancellationToken cancel = default) => ListAsync(ReadActive.With(), cancel);
@@ -80,7 +89,7 @@ internal sealed class CampaignStore(IStore store)
     public async Task<List<GivenAnswer>> AnswersAsync(StoredCampaign campaign, OrganisationDirectory directory, CancellationToken cancel)
     {
         var answers = new List<GivenAnswer>();
-        await store.ReadAsync(cancel, new Query(ReadAnswers.With(campaign.Id, campaign.Step), row => answers.Add(new(row.TextOrNull(1) ?? directory.NameOf(row.Organisation(0)), JsonElement.Parse(row.Text(2)))
+        await database.ReadAsync(cancel, new Query(ReadAnswers.With(campaign.Id, campaign.Step), row => answers.Add(new(row.TextOrNull(1) ?? directory.NameOf(row.Organisation(0)), JsonElement.Parse(row.Text(2)))
         {
             Organisation = row.IntOrNull(3) is null ? row.Organisation(0) : null, Member = row.IntOrNull(3) is { } person ? new PersonId(person) : null,
         })));
@@ -91,7 +100,7 @@ internal sealed class CampaignStore(IStore store)
     public async Task<bool> IsAnyAsync(CancellationToken cancel)
     {
         var any = false;
-        await store.ReadAsync(cancel, new Query(ReadAny.With(), _ => any = true));
+        await database.ReadAsync(cancel, new Query(ReadAny.With(), _ => any = true));
         return any;
     }
 
@@ -102,7 +111,7 @@ internal sealed class CampaignStore(IStore store)
     public Task<ImmutableArray<StoredCampaign>> BeforeAsync(Instant launched, CaseId @case, CancellationToken cancel = default) => ListAsync(ReadList.With(launched, @case), cancel);
 
     /// <summary>Takes away what a host that died has laid down of a scope.</summary>
-    public Task ClearAsync(StoredCampaign campaign, CancellationToken cancel) => store.WriteAsync([DropRows.With(campaign.Id, campaign.Step), DropCounts.With(campaign.Id, campaign.Step)], cancel);
+    public Task ClearAsync(StoredCampaign campaign, CancellationToken cancel) => database.WriteAsync([DropRows.With(campaign.Id, campaign.Step), DropCounts.With(campaign.Id, campaign.Step)], cancel);
 
     public Task LayAsync(StoredCampaign campaign, IEnumerable<InScope> block, OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
     {
@@ -112,7 +121,7 @@ internal sealed class CampaignStore(IStore store)
             campaign.Id, campaign.Step, one.Key.Row, one.Organisation, one.Person, PlaceOf(one.Organisation).Path, PlaceOf(one.Organisation).Grassroots,
             one.Excluded is null ? SubCaseRow.Planned : SubCaseRow.Excluded, false, false, one.Excluded)));
         // a scope that is not complete is laid down anew
-        return store.RunRepeatableAsync(async session =>
+        return database.RunRepeatableAsync(async session =>
         {
             await session.CommitAsync(calls);
             ValueList.GiveBack(calls);
@@ -125,7 +134,7 @@ internal sealed class CampaignStore(IStore store)
 
     /// <summary>The scope is complete: from now on it changes by logged rows alone.</summary>
     public Task LaidAsync(StoredCampaign campaign, CancellationToken cancel) =>
-        store.WriteAsync([SubCaseStatements.HoldCampaign.With(campaign.Id, campaign.Step), SubCaseStatements.CountLaid.With(campaign.Id, campaign.Step), .. NotesOf(campaign), Laid.With(campaign.Id, campaign.Step)], cancel);
+        database.WriteAsync([SubCaseStatements.HoldCampaign.With(campaign.Id, campaign.Step), SubCaseStatements.CountLaid.With(campaign.Id, campaign.Step), .. NotesOf(campaign), Laid.With(campaign.Id, campaign.Step)], cancel);
 
     /// <summary>Who is in the scope without a case has a record that says why, written once with the scope.</summary>
     private static IEnumerable<Call> NotesOf(StoredCampaign campaign)
@@ -137,15 +146,15 @@ internal sealed class CampaignStore(IStore store)
     }
 
     /// <summary>All cases are open; false when somebody came into the scope meanwhile.</summary>
-    public async Task<bool> OpenedAsync(StoredCampaign campaign, CancellationToken cancel) => (await store.WriteAsync([Opened.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
+    public async Task<bool> OpenedAsync(StoredCampaign campaign, CancellationToken cancel) => (await database.WriteAsync([Opened.With(campaign.Id, campaign.Step)], cancel))[0] == 1;
 
     /// <returns>false when it is in another state by now</returns>
-    public async Task<bool> MoveAsync(StoredCampaign campaign, string from, string to, CancellationToken cancel = default) => (await store.WriteAsync([Move.With(campaign.Id, campaign.Step, from, to)], cancel))[0] == 1;
+    public async Task<bool> MoveAsync(StoredCampaign campaign, string from, string to, CancellationToken cancel = default) => (await database.WriteAsync([Move.With(campaign.Id, campaign.Step, from, to)], cancel))[0] == 1;
 
     public async Task<string?> StateAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         string? state = null;
-        await store.ReadAsync(cancel, new Query(ReadState.With(campaign.Id, campaign.Step), row => state = row.Text(0)));
+        await database.ReadAsync(cancel, new Query(ReadState.With(campaign.Id, campaign.Step), row => state = row.Text(0)));
         return state;
     }
 
@@ -163,7 +172,7 @@ internal sealed class CampaignStore(IStore store)
     public async Task<List<(CaseId Case, string Ground)>> LeavingAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         var cases = new List<(CaseId, string)>();
-        await store.ReadAsync(cancel, new Query(ReadLeaving.With(campaign.Id, campaign.Step), row => cases.Add((row.Case(0), row.TextOrNull(1) ?? ""))));
+        await database.ReadAsync(cancel, new Query(ReadLeaving.With(campaign.Id, campaign.Step), row => cases.Add((row.Case(0), row.TextOrNull(1) ?? ""))));
         return cases;
     }
 
@@ -171,19 +180,19 @@ internal sealed class CampaignStore(IStore store)
     public async Task<List<(long Row, CaseId Case)>> OpenedAfterAsync(StoredCampaign campaign, long row, int count, CancellationToken cancel)
     {
         var cases = new List<(long, CaseId)>(count);
-        await store.ReadAsync(cancel, new Query(ReadOpened.With(campaign.Id, campaign.Step, row, count), found => cases.Add((found.Long(0), found.Case(1)))));
+        await database.ReadAsync(cancel, new Query(ReadOpened.With(campaign.Id, campaign.Step, row, count), found => cases.Add((found.Long(0), found.Case(1)))));
         return cases;
     }
 
     /// <summary>All cases know of so many moves.</summary>
-    public Task ToldAsync(StoredCampaign campaign, CancellationToken cancel) => store.WriteAsync([Tell.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
+    public Task ToldAsync(StoredCampaign campaign, CancellationToken cancel) => database.WriteAsync([Tell.With(campaign.Id, campaign.Step, campaign.Moves)], cancel);
 
     /// <summary>All that is counted, by grassroots organisation.</summary>
     /// <param name="opens">only of this one of the procedures that are opened, from 0</param>
     public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(StoredCampaign campaign, DateOnly today, int? opens = null, CancellationToken cancel = default)
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
-        await store.ReadAsync(cancel, new Query(ReadCounts.With(campaign.Id, campaign.Step), row =>
+        await database.ReadAsync(cancel, new Query(ReadCounts.With(campaign.Id, campaign.Step), row =>
         {
             var organisation = row.Organisation(0);
             if (!tallies.TryGetValue(organisation, out var tally)) tallies.Add(organisation, tally = new Tally(today, opens));
@@ -202,7 +211,7 @@ internal sealed class CampaignStore(IStore store)
             if (!found.Tallies.TryGetValue(row.Organisation(2), out var tally)) found.Tallies.Add(row.Organisation(2), tally = new Tally(today, found.Opens));
             tally.Add(row.Text(3), row.Int(4));
         })];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return all.ToDictionary(one => one.Key, one => one.Value.Tallies);
     }
 
@@ -211,7 +220,7 @@ internal sealed class CampaignStore(IStore store)
     public async Task<Dictionary<OrganisationId, Tally>> TalliesAsync(StoredCampaign campaign, int milestone, string path, DateOnly today, int? opens, CancellationToken cancel)
     {
         var tallies = new Dictionary<OrganisationId, Tally>();
-        await store.ReadAsync(cancel, new Query(SubCaseStatements.OfMilestone[milestone].With(campaign.Id, campaign.Step, path, SubCaseStore.EndOf(path)), row =>
+        await database.ReadAsync(cancel, new Query(SubCaseStatements.OfMilestone[milestone].With(campaign.Id, campaign.Step, path, SubCaseStore.EndOf(path)), row =>
         {
             if (!tallies.TryGetValue(row.Organisation(0), out var tally)) tallies.Add(row.Organisation(0), tally = new Tally(today, opens));
             tally.Add(row.Text(1), (int)row.Long(2));
@@ -223,7 +232,7 @@ internal sealed class CampaignStore(IStore store)
     public async Task<List<(DateOnly Due, OrganisationId Organisation, int Count)>> WaitingAsync(StoredCampaign campaign, int milestone, CancellationToken cancel)
     {
         var waiting = new List<(DateOnly, OrganisationId, int)>();
-        await store.ReadAsync(cancel, new Query(ReadWaiting[milestone].With(campaign.Id, campaign.Step), row => waiting.Add((row.Day(0), row.Organisation(1), (int)row.Long(2)))));
+        await database.ReadAsync(cancel, new Query(ReadWaiting[milestone].With(campaign.Id, campaign.Step), row => waiting.Add((row.Day(0), row.Organisation(1), (int)row.Long(2)))));
         return waiting;
     }
 
@@ -231,15 +240,39 @@ internal sealed class CampaignStore(IStore store)
     public async Task<int> OpenAsync(StoredCampaign campaign, CancellationToken cancel)
     {
         var open = 0;
-        await store.ReadAsync(cancel, new Query(ReadOpen.With(campaign.Id, campaign.Step), row => open = (int)row.Long(0)));
+        await database.ReadAsync(cancel, new Query(ReadOpen.With(campaign.Id, campaign.Step), row => open = (int)row.Long(0)));
         return open;
     }
 
     private async Task<ImmutableArray<StoredCampaign>> ListAsync(Call call, CancellationToken cancel)
     {
         var campaigns = ImmutableArray.CreateBuilder<StoredCampaign>();
-        await store.ReadAsync(cancel, new Query(call, row => campaigns.Add(new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4), (Confidentiality)row.Int(5), row.Text(6), row.Instant(7), row.Int(8),
+        await database.ReadAsync(cancel, new Query(call, row => campaigns.Add(new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4), (Confidentiality)row.Int(5), row.Text(6), row.Instant(7), row.Int(8),
             (CampaignLaunched)CaseJson.ReadEvents(row.Text(9))[0], row.Int(10), row.Int(11)))));
         return campaigns.ToImmutable();
+    }
+
+    /// <summary>Whether the launching step is this person's work.</summary>
+    public Task<bool> IsKeeperAsync(StoredCampaign campaign, PersonId person, CancellationToken cancel) => database.AnyAsync(ReadWork.With(campaign.Id, campaign.Step, person), cancel);
+
+    /// <summary>Everybody whose work the launching step is.</summary>
+    public Task<List<(PersonId Person, string Name)>> KeepersAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        database.ListAsync(ReadKeepers.With(campaign.Id, campaign.Step), row => (row.Person(0), row.Text(1)), cancel);
+
+    /// <summary>Those of the launching cases that count somebody in one of these units.</summary>
+    public async Task<HashSet<CaseId>> WithRowsInAsync(IEnumerable<string> paths, IEnumerable<CaseId> launching, CancellationToken cancel)
+    {
+        var found = new HashSet<CaseId>();
+        CaseId[] ids = [.. launching];
+        Query[] queries = [.. paths.SelectMany(path => ReadOwn.Of(ids, row => found.Add(row.Case(0)), path, SubCaseStore.EndOf(path)))];
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        return found;
+    }
+
+    /// <summary>Every move of a milestone, the oldest first.</summary>
+    public async Task<List<MilestoneMoved>> MovesAsync(StoredCampaign campaign, CancellationToken cancel)
+    {
+        var entries = await database.ListAsync(StoredCases.ReadEntries.With(campaign.Id, int.MaxValue), row => Entries.Read(row), cancel);
+        return [.. entries.SelectMany(entry => entry.Events).OfType<MilestoneMoved>().Where(move => move.Step == campaign.Step)];
     }
 }

@@ -7,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>What the register notes of organisations beside the tree, read once for all below a unit: their last congress, their profile, their members.</summary>
-internal sealed class OrganisationSnapshot
+public sealed class OrganisationSnapshot
 {
     private static readonly Statement ReadRecords = new(
         """
@@ -20,10 +20,10 @@ internal sealed class OrganisationSnapshot
     private readonly Dictionary<OrganisationId, (int Officials, int Members)> counts = [];
 
     /// <param name="path">of the unit: "/1/12/"</param>
-    public static async Task<OrganisationSnapshot> ReadAsync(IStore store, DateOnly on, CancellationToken cancel, string path = OrganisationDirectory.Everywhere)
+    public static async Task<OrganisationSnapshot> ReadAsync(IDatabase database, DateOnly on, CancellationToken cancel, string path = OrganisationDirectory.Everywhere)
     {
         var facts = new OrganisationSnapshot();
-        await store.ReadAsync(cancel,
+        await database.ReadAsync(cancel,
             new Query(ReadRecords.With(on, path, SubCaseStore.EndOf(path)), row =>
             {
                 using var data = JsonDocument.Parse(row.Text(1));

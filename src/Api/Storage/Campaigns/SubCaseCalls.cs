@@ -2,7 +2,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
-using Procedures.Campaigns;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -46,7 +45,7 @@ internal static class SubCaseCalls
                     yield return SubCaseStatements.MoveMilestone.With(after.Id, moved.Step, CaseJson.Write([moved.Launch]));
                     break;
                 case AskingEnded ended:
-                    yield return SubCaseStatements.EndAsking.With(after.Id, ended.Step, ended.Answered ? CampaignRow.Answered : CampaignRow.Withdrawn);
+                    yield return SubCaseStatements.EndAsking.With(after.Id, ended.Step, ended.Answered ? CampaignStates.Answered : CampaignStates.Withdrawn);
                     break;
                 case ScopeAdjusted adjusted:
                     foreach (var change in adjusted.Changes)

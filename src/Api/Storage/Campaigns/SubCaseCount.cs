@@ -2,7 +2,6 @@ using System.Globalization;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Campaigns;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Storage.Campaigns;
 

@@ -23,17 +23,35 @@ public sealed record SubCaseFilter(string Show, string? Cursor = null, UnitFilte
     public const string All = "all", Open = "open", Done = "done", Late = "late", Added = "added", Excluded = "excluded", Removed = "removed", Missed = "missed", Reached = "reached", Result = "result", Structure = "structure", Undone = "undone";
 }
 
-internal sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name);
+public sealed record ListedSubCase(SubCaseRow Row, string? Number, string? Name);
 
 /// <summary>Who has the open work of a case.</summary>
 /// <param name="IsOwn">it waits for the viewer</param>
 /// <param name="Sheet">where it stands on a shared sheet; a need-to-know one has a page of its own</param>
 /// <param name="IsVeiled">a need-to-know step of somebody else: only its neutral name is told</param>
-internal sealed record OpenWork(WorkItemKey Key, string Step, PersonId? Holder, DateOnly? Due, bool IsOwn, string? Sheet, bool IsVeiled);
+public sealed record OpenWork(WorkItemKey Key, string Step, PersonId? Holder, DateOnly? Due, bool IsOwn, string? Sheet, bool IsVeiled);
 
 /// <summary>The lists behind the numbers of a board, page by page; never a case's state.</summary>
-internal sealed class SubCaseStore(IStore store)
+public sealed class SubCaseStore(IDatabase database)
 {
+    /// <summary>A plan is compared on so many days.</summary>
+    public const int PlanDays = 5;
+    private static readonly ImmutableArray<Statement> ReadPlan = [.. Enumerable.Range(1, Campaign.MostMilestones).Select(n => new Statement(
+        $"""
+        select {string.Join(", ", Enumerable.Range(5, PlanDays).Select(day => $"count(case when due_{n} <= ${day} then 1 end), count(case when reached_{n} <= ${day} then 1 end)"))}
+        from sub_cases where parent = $1 and step = $2 and unit_path >= $3 and unit_path < $4 and state in ('open', 'done', 'ended')
+        """, [Case, Str, Str, Str, .. Enumerable.Repeat(Day, PlanDays)]))];
+    private const int MostGone = 20;
+    // whose case has ended without being done is not meant any more either; why, somebody has to say
+    private static readonly Statement ReadGone = new(
+        $"""
+        select s.organisation, o.dissolved, o.successor from sub_cases s join organisations o on o.id = s.organisation
+        where s.parent = $1 and s.step = $2 and s.person is null and ((s.state in ('planned', 'open') and o.dissolved < $3) or s.state = 'ended') order by s."row" limit {MostGone}
+        """, Case, Str, Day);
+    private static readonly Statement ReadRows = new("select \"row\" from sub_cases where parent = $1 and step = $2", Case, Str);
+    private static readonly Statement ReadTogether = new("select distinct case_id from sub_cases where parent = $1 and unit_path >= $2 and unit_path < $3 and case_id is not null", Case, Str, Str);
+    private static readonly Statement ReadWithout = new(
+        "select distinct coalesce(p.name, o.name), s.reason, s.step from sub_cases s join organisations o on o.id = s.organisation left join persons p on p.id = s.person where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and s.state = 'excluded' order by 1", Case, Str, Str);
     public const int Size = 50;
     private static readonly DateOnly Never = new(9999, 12, 31);
 
@@ -62,7 +80,7 @@ internal sealed class SubCaseStore(IStore store)
         var after = Cursor.Read(filter.Cursor, 3) is [var due, var unit, var number] && DateOnly.TryParseExact(due, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) && long.TryParse(number, CultureInfo.InvariantCulture, out var last)
             ? (day, unit, last) : (DateOnly.MinValue, "", -1L);
         var rows = ImmutableArray.CreateBuilder<ListedSubCase>();
-        await store.ReadAsync(cancel, new Query(Reading(condition, byDue).With(campaign.Id, campaign.Step, path, EndOf(path), Never, after.Item1, after.Item2, after.Item3, today, knows, filter.Units?.Kind, filter.Units?.Area, filter.Units?.Mark, filter.Opens is { } opens ? (long)opens : null), row => rows.Add(Read(campaign, row))));
+        await database.ReadAsync(cancel, new Query(Reading(condition, byDue).With(campaign.Id, campaign.Step, path, EndOf(path), Never, after.Item1, after.Item2, after.Item3, today, knows, filter.Units?.Kind, filter.Units?.Area, filter.Units?.Mark, filter.Opens is { } opens ? (long)opens : null), row => rows.Add(Read(campaign, row))));
         if (rows.Count <= Size) return (rows.ToImmutable(), null);
         var end = rows[Size - 1].Row;
         return ([.. rows.Take(Size)], Cursor.Write((end.NextDue ?? Never).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), end.UnitPath, end.Row));
@@ -72,7 +90,7 @@ internal sealed class SubCaseStore(IStore store)
     public async Task<Tally> TallyAsync(StoredCampaign campaign, string path, DateOnly today, CancellationToken cancel, int? opens = null)
     {
         var tally = new Tally(today, opens);
-        await store.ReadAsync(cancel, new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, EndOf(path)), row => tally.Add(row.Text(0), (int)row.Long(1))));
+        await database.ReadAsync(cancel, new Query(SubCaseStatements.Within.With(campaign.Id, campaign.Step, path, EndOf(path)), row => tally.Add(row.Text(0), (int)row.Long(1))));
         return tally;
     }
 
@@ -81,7 +99,7 @@ internal sealed class SubCaseStore(IStore store)
     {
         var counts = new List<((CaseId, string) Of, (string, int) One)>();
         Query[] queries = [.. SubCaseStatements.WithinMany.Of(launching, row => counts.Add(((row.Case(0), row.Text(1)), (row.Text(2), (int)row.Long(3)))), path, EndOf(path))];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return counts.ToLookup(one => one.Of, one => one.One);
     }
 
@@ -89,7 +107,7 @@ internal sealed class SubCaseStore(IStore store)
     public async Task<IReadOnlyDictionary<CaseId, OpenWork>> WorkAsync(IReadOnlyCollection<CaseId> cases, PersonId viewer, CancellationToken cancel)
     {
         if (cases.Count == 0) return ImmutableDictionary<CaseId, OpenWork>.Empty;
-        await using var db = store.Open();
+        await using var db = database.Open();
         var items = await db.WorkItems.Where(item => cases.Contains(item.CaseId) && item.State == WorkItemRow.Open)
             .Select(item => new
             {
@@ -143,4 +161,25 @@ internal sealed class SubCaseStore(IStore store)
             UndoneBy = row.TextOrNull(13), Structure = row.IntOrNull(14), Shown = row.TextOrNull(15), Milestones = SubCaseStatements.DaysOf(row, first),
         }, row.TextOrNull(first + Campaign.MostMilestones * 2), row.TextOrNull(first + Campaign.MostMilestones * 2 + 1));
     }
+
+    /// <summary>How many sub-cases of a unit were to reach a milestone by each of <see cref="PlanDays"/> days, and how many had reached it.</summary>
+    public Task<(int Planned, int Reached)[]> PlanAsync(StoredCampaign campaign, int milestone, string path, DateOnly[] days, CancellationToken cancel) => database.SingleAsync(
+        ReadPlan[milestone].With([campaign.Id, campaign.Step, path, EndOf(path), .. days]),
+        row => days.Select((_, index) => ((int)row.Long(index * 2), (int)row.Long(index * 2 + 1))).ToArray(),
+        cancel);
+
+    /// <summary>The first organisations of a scope that were dissolved, or whose case has ended without being done.</summary>
+    public Task<List<(OrganisationId Organisation, DateOnly? Dissolved, bool HasSuccessor)>> GoneAsync(StoredCampaign campaign, DateOnly today, CancellationToken cancel) =>
+        database.ListAsync(ReadGone.With(campaign.Id, campaign.Step, today), row => (row.Organisation(0), row.DayOrNull(1), !row.IsNull(2)), cancel);
+
+    /// <summary>The keys of everybody in a scope.</summary>
+    public async Task<HashSet<long>> RowsAsync(StoredCampaign campaign, CancellationToken cancel) =>
+        [.. await database.ListAsync(ReadRows.With(campaign.Id, campaign.Step), row => row.Long(0), cancel)];
+
+    /// <summary>The ids of a campaign's cases in a unit. The caller reads the cases for its viewer.</summary>
+    public Task<List<CaseId>> CasesWithinAsync(CaseId launching, string path) => database.ListAsync(ReadTogether.With(launching, path, EndOf(path)), row => row.Case(0));
+
+    /// <summary>Who in a unit gets no case of a campaign, by name.</summary>
+    public Task<List<(string Name, string? Reason, string Step)>> ExcludedWithinAsync(CaseId launching, string path) =>
+        database.ListAsync(ReadWithout.With(launching, path, EndOf(path)), row => (row.Text(0), row.TextOrNull(1), row.Text(2)));
 }

@@ -6,7 +6,7 @@ namespace Procedures.Api.Storage.Campaigns;
 
 /// <summary>What is counted of some sub-cases, as it stands on a day: sums of what <see cref="SubCaseStatements"/> writes.</summary>
 /// <param name="opens">only of this one of the procedures that a step opens, from 0; null: of all together</param>
-internal sealed class Tally(DateOnly today, int? opens = null)
+public sealed class Tally(DateOnly today, int? opens = null)
 {
     public int Planned { get; private set; }
     public int Open { get; private set; }
@@ -62,12 +62,12 @@ internal sealed class Tally(DateOnly today, int? opens = null)
     {
         if (counted.Length > 1 && char.IsAsciiDigit(counted[0]) && counted.IndexOf(':', StringComparison.Ordinal) is > 0 and var end)
         {
-            if (opens is null || opens == int.Parse(counted.AsSpan(0, end), CultureInfo.InvariantCulture)) AddOwn(counted[(end + 1)..], n);
+            if (opens is null || opens == int.Parse(counted.AsSpan(0, end), CultureInfo.InvariantCulture)) AddOverrides(counted[(end + 1)..], n);
         }
-        else if (opens is null or 0) AddOwn(counted, n);
+        else if (opens is null or 0) AddOverrides(counted, n);
     }
 
-    private void AddOwn(string counted, int n)
+    private void AddOverrides(string counted, int n)
     {
         switch (counted)
         {

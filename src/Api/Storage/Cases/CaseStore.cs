@@ -66,7 +66,7 @@ public sealed record CaseListing(ImmutableArray<CaseListRow> Items, string? Next
 public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 
 /// <summary>Cases through the gate.</summary>
-public sealed class CaseStore
+public sealed class CaseStore(IDatabase database, ReferenceDataCache register, DraftStore drafts, CaseClock clock)
 {
     private static readonly Statement ReadAny = new($"select {StoredCases.Of("cases")}, unit_path from cases where id = $1", Case);
     private static readonly Statement ReadCase = new($"select {StoredCases.Of("cases")}, unit_path from cases where id = $1 and {CircleStatements.Exists}", Case, Int, Str, Long);
@@ -75,14 +75,6 @@ public sealed class CaseStore
         "select w.class, a.role, a.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1 and a.person = $2", Case, Int);
     private static readonly Statement ReadChain = new(
         $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1 order by number", Case);
-
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly DraftStore drafts;
-    private readonly CaseClock clock;
-
-    internal CaseStore(IStore store, ReferenceDataCache register, DraftStore drafts, CaseClock clock) =>
-        (this.store, this.register, this.drafts, this.clock) = (store, register, drafts, clock);
 
     /// <summary>Null when there is none, or none for these eyes.</summary>
     public async Task<FoundCase?> FindAsync(ReadScope scope, CaseId id, CancellationToken cancel = default)
@@ -94,7 +86,7 @@ public sealed class CaseStore
         // what he has done in this very request counts: whoever opens a case is in its circle from that moment on
         if (scope.Now < clock.Now) scope = scope with { Now = clock.Now };
         object[] eyes = [id, scope.Person, CircleStatements.Inspected(scope), scope.Now];
-        await store.ReadAsync(cancel,
+        await database.ReadAsync(cancel,
             new Query(scope.IsHost ? ReadAny.With(id) : ReadCase.With(eyes), row => (state, unitPath) = (StoredCases.StateOf(row, 0), row.Text(1))),
             new Query(scope.IsHost ? StoredCases.ReadEntries.With(id, int.MaxValue) : ReadEntries.With(eyes), row => entries.Add(Entries.Read(row))),
             new Query(ReadCircle.With(id, scope.Person), row =>
@@ -102,7 +94,7 @@ public sealed class CaseStore
                 if (!scope.Lost.Contains((row.Text(1), row.Organisation(2)))) (worked, knowsSecret) = (true, knowsSecret || ((Confidentiality)row.Int(0)).IsNeedToKnow());
             }));
         if (unitPath is null) return null;
-        state ??= StoredCases.Fold(entries) ?? await StoredCases.OutlineAsync(queries => store.ReadAsync(cancel, queries), id);
+        state ??= StoredCases.Fold(entries) ?? await StoredCases.OutlineAsync(queries => database.ReadAsync(cancel, queries), id);
         if (state.Circle is not null && !scope.IsHost) return await InCircleAsync(scope, new FoundCase(state, entries.ToImmutable(), unitPath, new SeenDrawings(register.Current.Definitions, Whole: true, state.Disclosed)), cancel);
         if (!worked && (state.Class.IsNeedToKnow() || !scope.Covers(unitPath))) return null;
         var found = new FoundCase(state, entries.ToImmutable(), unitPath, new SeenDrawings(register.Current.Definitions, knowsSecret, state.Disclosed));
@@ -113,7 +105,7 @@ public sealed class CaseStore
     private async Task<FoundCase?> InCircleAsync(ReadScope scope, FoundCase found, CancellationToken cancel)
     {
         if (Circles.StepsOf(found.State, scope, register.Current.Definitions) is not { } steps) return null;
-        await store.WriteAsync([Circles.Looked(found.State.Id, scope)], cancel);
+        await database.WriteAsync([Circles.Looked(found.State.Id, scope)], cancel);
         if (steps.Count == 0) return found;
         var told = Redaction.Of(found with { State = found.State with { Class = Confidentiality.B }, Drawings = found.Drawings with { Whole = false, Only = steps } }, Circles.VersionsOf(found.State, steps, register.Current.Definitions), scope.Person);
         // a remark or an event may tell of any step
@@ -125,14 +117,14 @@ public sealed class CaseStore
     {
         if (ids.Count == 0) return ImmutableDictionary<CaseId, CaseState>.Empty;
         var (visible, known) = await SeenAsync(scope, ids, cancel);
-        var states = await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), visible);
+        var states = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), visible);
         return states.Select(pair => (pair.Key, State: Circles.Told(pair.Value, scope, register.Current.Definitions, known.Contains(pair.Key)))).Where(one => one.State is not null).ToDictionary(one => one.Key, one => one.State!);
     }
 
     /// <summary>Which of these cases exist for these eyes, and of which they know the secret steps.</summary>
     public async Task<(IReadOnlyCollection<CaseId> Visible, IReadOnlySet<CaseId> Known)> SeenAsync(ReadScope scope, IReadOnlyCollection<CaseId> ids, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var visible = await db.CasesVisibleTo(scope).Where(row => ids.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel);
         return (visible, (scope.IsHost ? visible : await Gate.SecretCircle(db, scope).Where(id => ids.Contains(id)).ToListAsync(cancel)).ToHashSet());
     }
@@ -165,7 +157,7 @@ public sealed class CaseStore
     /// <summary>Newest first.</summary>
     public async Task<CaseListing> ListAsync(ReadScope scope, CaseFilter filter, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = db.CasesVisibleTo(scope);
         if (filter.Procedure is { } procedure) rows = rows.Where(row => row.Procedure == procedure);
         if (filter.Status is { } status) rows = rows.Where(row => row.Status == status);
@@ -200,7 +192,7 @@ public sealed class CaseStore
     /// <summary>How many cases of a state these eyes see.</summary>
     public async Task<int> CountAsync(ReadScope scope, CaseStatus status, bool inTrouble = false, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await db.CasesVisibleTo(scope).CountAsync(row => row.Status == status && (!inTrouble || row.Faults > 0), cancel);
     }
 
@@ -209,7 +201,7 @@ public sealed class CaseStore
     {
         if (await FindAsync(scope, id, cancel) is not { } seen) return null;
         var (previous, count, broken) = (EventChain.Start, 0, (int?)null);
-        await store.ReadAsync(cancel, new Query(ReadChain.With(id), row =>
+        await database.ReadAsync(cancel, new Query(ReadChain.With(id), row =>
         {
             count++;
             if (broken is null && !Fits(id, row, count, previous)) broken = row.Int(0);

@@ -27,16 +27,16 @@ public sealed record DeadlineListing(ImmutableArray<DeadlineListRow> Items, stri
 /// <summary>Open deadlines through the gate; waits and mails to come are no deadlines.</summary>
 public sealed class DeadlineStore
 {
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly ReferenceDataCache register;
     private readonly CaseClock clock;
 
-    internal DeadlineStore(IStore store, ReferenceDataCache register, CaseClock clock) => (this.store, this.register, this.clock) = (store, register, clock);
+    public DeadlineStore(IDatabase database, ReferenceDataCache register, CaseClock clock) => (this.database, this.register, this.clock) = (database, register, clock);
 
     /// <summary>Earliest first.</summary>
     public async Task<DeadlineListing> ListAsync(ReadScope scope, DeadlineFilter filter, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var cases = db.CasesVisibleTo(scope);
         if (filter.Organisation is { } organisation)
         {
@@ -78,17 +78,17 @@ public sealed class DueDeadlineStore
 
     private static readonly Statement ReadNext = new("select min(next_at) from deadlines where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $2)", Long, Long);
 
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly TimeProvider time;
     private readonly Statement claim;
 
-    internal DueDeadlineStore(IStore store, TimeProvider time)
+    public DueDeadlineStore(IDatabase database, TimeProvider time)
     {
-        (this.store, this.time) = (store, time);
+        (this.database, this.time) = (database, time);
         claim = new Statement(
             $"""
             update deadlines set claimed_until = $2 where (case_id, deadline) in (select case_id, deadline from deadlines
-            where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $3) order by next_at, case_id limit $4{store.SkipLocked})
+            where next_at is not null and next_at <= $1 and (claimed_until is null or claimed_until < $3) order by next_at, case_id limit $4{database.SkipLocked})
             returning case_id, deadline, next_at
             """, Long, Long, Long, Int);
     }
@@ -97,7 +97,7 @@ public sealed class DueDeadlineStore
     public async Task<ImmutableArray<DueDeadline>> ClaimAsync(Instant now, int limit, CancellationToken cancel = default)
     {
         var real = Instant.From(time.GetUtcNow()).Milliseconds;
-        return await store.RunAsync(async session =>
+        return await database.RunAsync(async session =>
         {
             var due = new List<DueDeadline>();
             await session.ReadAsync(new Query(claim.With(now, real + Lease, real, limit), row => due.Add(new(row.Case(0), row.Int(1), row.Instant(2)))));
@@ -110,7 +110,7 @@ public sealed class DueDeadlineStore
     public async Task<Instant?> NextAsync(Instant now, CancellationToken cancel = default)
     {
         Instant? next = null;
-        await store.ReadAsync(cancel, new Query(ReadNext.With(now, Instant.From(time.GetUtcNow())), row => next = row.InstantOrNull(0)));
+        await database.ReadAsync(cancel, new Query(ReadNext.With(now, Instant.From(time.GetUtcNow())), row => next = row.InstantOrNull(0)));
         return next;
     }
 }

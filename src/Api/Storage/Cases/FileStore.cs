@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Security.Cryptography;
-using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Running;
@@ -24,7 +23,7 @@ public abstract record FileSaving
 }
 
 /// <summary>Files as rows: one backup, one transaction. They are staged in parts of their own and belong to a case once a step links them.</summary>
-public sealed class FileStore
+public sealed class FileStore(IDatabase database, CaseStore cases, UploadAllowances allowances, TimeProvider time)
 {
     private const int PartSize = 256 * 1024;
     private static readonly TimeSpan OrphanAge = TimeSpan.FromDays(1);
@@ -40,13 +39,6 @@ public sealed class FileStore
     private static readonly Statement ReadPart = new("select content from file_parts where file_id = $1 and number = $2", Str, Int);
     private static readonly Statement Orphans = new("select id from files where case_id is null and uploaded_at < $1 and not exists (select 1 from imports where file = files.id) and not exists (select 1 from papers where file = files.id) limit 100", Long);
 
-    private readonly IStore store;
-    private readonly CaseStore cases;
-    private readonly UploadAllowances allowances;
-    private readonly TimeProvider time;
-
-    internal FileStore(IStore store, CaseStore cases, UploadAllowances allowances, TimeProvider time) => (this.store, this.cases, this.allowances, this.time) = (store, cases, allowances, time);
-
     /// <summary>Takes an upload as it comes, never whole in memory.</summary>
     /// <param name="anyType">whoever reads it says himself what he can read</param>
     public async Task<FileSaving> SaveAsync(Stream content, string name, PersonId by, long largest, bool anyType = false, CancellationToken cancel = default)
@@ -58,7 +50,7 @@ public sealed class FileStore
             if ((FileTypes.Of(buffer.AsSpan(0, read)) ?? (anyType ? FileTypes.Any : null)) is not { } type) return new FileSaving.WrongType();
             var id = Guid.CreateVersion7().ToString("N");
             name = FileTypes.CleanName(name);
-            await store.WriteAsync([Begin.With(id, name, type, by, Instant.From(time.GetUtcNow()))], cancel);
+            await database.WriteAsync([Begin.With(id, name, type, by, Instant.From(time.GetUtcNow()))], cancel);
             using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
             long size = 0;
             for (var number = 0; read > 0; number++)
@@ -66,15 +58,15 @@ public sealed class FileStore
                 size += read;
                 if ((size > largest ? new FileSaving.TooLarge() : allowances.TryTake(by, read) ? null : (FileSaving)new FileSaving.TooMuch()) is { } refused)
                 {
-                    await store.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
+                    await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
                     return refused;
                 }
                 hash.AppendData(buffer, 0, read);
-                await store.WriteAsync([AddPart.With(id, number, buffer.AsSpan(0, read).ToArray())], cancel);
+                await database.WriteAsync([AddPart.With(id, number, buffer.AsSpan(0, read).ToArray())], cancel);
                 read = await content.ReadAtLeastAsync(buffer.AsMemory(0, PartSize), PartSize, throwOnEndOfStream: false, cancel);
             }
             var sha256 = Convert.ToHexStringLower(hash.GetHashAndReset());
-            await store.WriteAsync([Finish.With(id, size, sha256)], cancel);
+            await database.WriteAsync([Finish.With(id, size, sha256)], cancel);
             return new FileSaving.Saved(new StoredFile(id, name, size, sha256, type));
         }
         finally
@@ -89,7 +81,7 @@ public sealed class FileStore
         StoredFile? file = null;
         CaseId? @case = null;
         var by = default(PersonId);
-        await store.ReadAsync(cancel, new Query(Find.With(id), row =>
+        await database.ReadAsync(cancel, new Query(Find.With(id), row =>
         {
             file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1));
             (by, @case) = (row.Person(4), row.CaseOrNull(5));
@@ -101,18 +93,18 @@ public sealed class FileStore
     }
 
     /// <summary>A scan that stands in a register of papers. Who may read the register is asked before.</summary>
-    internal async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default)
+    public async Task<StoredFile?> OfRegisterAsync(string id, CancellationToken cancel = default)
     {
         StoredFile? file = null;
-        await store.ReadAsync(cancel, new Query(Find.With(id), row => file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1))));
+        await database.ReadAsync(cancel, new Query(Find.With(id), row => file = new(id, row.Text(0), row.Long(2), row.Text(3), row.Text(1))));
         return file;
     }
 
     /// <summary>The names of a case's files by their ids, for who has read of them through the gate: only what he was shown there may be named.</summary>
-    internal async Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case, CancellationToken cancel = default)
+    public async Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case, CancellationToken cancel = default)
     {
         var names = new Dictionary<string, string>();
-        await store.ReadAsync(cancel, new Query(OfCase.With(@case), row => names[row.Text(0)] = row.Text(1)));
+        await database.ReadAsync(cancel, new Query(OfCase.With(@case), row => names[row.Text(0)] = row.Text(1)));
         return names;
     }
 
@@ -122,7 +114,7 @@ public sealed class FileStore
         for (long sent = 0, number = 0; sent < file.Size; number++)
         {
             byte[] part = [];
-            await store.ReadAsync(cancel, new Query(ReadPart.With(file.Id, (int)number), row => part = row.Bytes(0)));
+            await database.ReadAsync(cancel, new Query(ReadPart.With(file.Id, (int)number), row => part = row.Bytes(0)));
             if (part.Length == 0) throw new InvalidDataException($"Part {number} of file {file.Id} is missing.");
             await to.WriteAsync(part, cancel);
             sent += part.Length;
@@ -130,7 +122,7 @@ public sealed class FileStore
     }
 
     /// <summary>Drops an upload that no step has linked.</summary>
-    internal static IReadOnlyList<Call> Dropping(string id) => [DropParts.With(id), Drop.With(id)];
+    public static IReadOnlyList<Call> Dropping(string id) => [DropParts.With(id), Drop.With(id)];
 
     /// <summary>Drops uploads of more than a day ago that no step has linked.</summary>
     public async Task<int> DropOrphansAsync(CancellationToken cancel = default)
@@ -139,8 +131,8 @@ public sealed class FileStore
         while (true)
         {
             var orphans = new List<string>();
-            await store.ReadAsync(cancel, new Query(Orphans.With(Instant.From(time.GetUtcNow() - OrphanAge)), row => orphans.Add(row.Text(0))));
-            foreach (var id in orphans) await store.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
+            await database.ReadAsync(cancel, new Query(Orphans.With(Instant.From(time.GetUtcNow() - OrphanAge)), row => orphans.Add(row.Text(0))));
+            foreach (var id in orphans) await database.WriteAsync([DropParts.With(id), Drop.With(id)], cancel);
             dropped += orphans.Count;
             if (orphans.Count < 100) return dropped;
         }

@@ -15,13 +15,13 @@ public sealed record InstanceFilter(
 public sealed record InstanceRow(CaseId Id, string Number, string Procedure, string DefinitionVersion, CaseStatus Status, int Faults, Instant OpenedAt, Instant? ClosedAt, Instant UpdatedAt);
 
 /// <summary>Cases by page for those who look after the procedures; through the same gate as every list.</summary>
-internal sealed class InstanceStore(IStore store)
+public sealed class InstanceStore(IDatabase database)
 {
     private static readonly Statement ReadVersion = new("select version from cases where id = $1", Case);
 
     public async Task<(ImmutableArray<InstanceRow> Items, int Total)> ListAsync(ReadScope scope, InstanceFilter filter, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = db.CasesVisibleTo(scope);
         if (!filter.Procedures.IsDefaultOrEmpty)
         {
@@ -49,7 +49,7 @@ internal sealed class InstanceStore(IStore store)
     {
         var found = new Dictionary<CaseId, int>();
         Query[] queries = [.. cases.Select(id => new Query(ReadVersion.With(id), row => found[id] = row.Int(0)))];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return found;
     }
 }

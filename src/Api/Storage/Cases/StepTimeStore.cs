@@ -8,13 +8,13 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Cases;
 
 /// <summary>One handling of a step. <c>DoneOn</c> is the day on which it happened on paper; null while it is open.</summary>
-internal sealed record StepTime(string Step, DateOnly OpenedOn, DateOnly? DoneOn, bool Late);
+public sealed record StepTime(string Step, DateOnly OpenedOn, DateOnly? DoneOn, bool Late);
 
 /// <summary>
 /// How long the steps of a version took in its latest cases, told by their entries. A bounded number of them: a version with a hundred thousand cases costs no more than one
 /// with three hundred, and the latest say more of today than the oldest.
 /// </summary>
-internal sealed class StepTimeStore(IStore store)
+public sealed class StepTimeStore(IDatabase database)
 {
     public const int MostCases = 300;
     private const int Block = 50;
@@ -24,13 +24,13 @@ internal sealed class StepTimeStore(IStore store)
     public async Task<(int Cases, ImmutableArray<StepTime> Times)> OfAsync(string version, ReadScope scope, DateOnly today, CancellationToken cancel = default)
     {
         List<CaseId> ids;
-        await using (var db = store.Open())
+        await using (var db = database.Open())
             ids = await db.CasesVisibleTo(scope).Where(row => row.DefinitionVersion == version).OrderByDescending(row => row.OpenedAt).Take(MostCases).Select(row => row.Id).ToListAsync(cancel);
         var times = ImmutableArray.CreateBuilder<StepTime>();
         foreach (var block in ids.Chunk(Block))
         {
             var cases = block.ToDictionary(id => id, _ => new List<CaseEntry>());
-            await store.ReadAsync(cancel, [.. block.Select(id => new Query(StoredCases.ReadEntries.With(id, int.MaxValue), row => cases[id].Add(Entries.Read(row))))]);
+            await database.ReadAsync(cancel, [.. block.Select(id => new Query(StoredCases.ReadEntries.With(id, int.MaxValue), row => cases[id].Add(Entries.Read(row))))]);
             foreach (var entries in cases.Values) Add(entries, today, times);
         }
         return (ids.Count, times.ToImmutable());

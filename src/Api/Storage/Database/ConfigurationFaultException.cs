@@ -1,9 +1,7 @@
-using Procedures.Api.Host.Operation;
-
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>
-/// What keeps the program from starting: a sentence that names the setting and says what to write. It is all that is printed; <see cref="StartFaults"/> ends
+/// What keeps the program from starting: a sentence that names the setting and says what to write. It is all that is printed; the host ends
 /// the program with it before anything listens.
 /// </summary>
 public sealed class ConfigurationFaultException(string message, Exception? cause = null) : Exception(message, cause)

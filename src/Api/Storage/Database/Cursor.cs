@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.DataProtection;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>Where the next page begins. What stands in it is nobody's business; one that is not ours begins at the first page.</summary>
-internal static class Cursor
+public static class Cursor
 {
     public static string Write(params ReadOnlySpan<object> parts)
     {

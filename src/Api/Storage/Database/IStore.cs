@@ -2,56 +2,9 @@ using Procedures.Api.Storage.Schema;
 
 namespace Procedures.Api.Storage.Database;
 
-/// <summary>
-/// A database, as steps see it: they read, decide, and hand over all their rows at once. There is one for SQLite and one for PostgreSQL.
-/// </summary>
-internal interface IStore : IAsyncDisposable
+/// <summary>A kind of database with its schema. There is one for SQLite and one for PostgreSQL.</summary>
+internal interface IStore : IDatabase, IAsyncDisposable
 {
-    /// <summary>
-    /// Runs a step. What it commits is durable when the task ends. An <paramref name="alone"/> step is one that takes a number: whoever else takes
-    /// one waits until it has committed.
-    /// </summary>
-    /// <exception cref="LostRace">Somebody else wrote first; read again and decide again.</exception>
-    Task<T> RunAsync<T>(Func<ITransaction, Task<T>> step, bool alone = false, CancellationToken cancel = default);
-
-    /// <summary>
-    /// The same for a step alone that is found undone and run again if it is lost: its commit need not come to the disk by itself. A power cut may take the latest of such steps, and never half
-    /// of one; the next commit of anybody else, and so whatever is done because of them, brings them there first.
-    /// </summary>
-    Task<T> RunRepeatableAsync<T>(Func<ITransaction, Task<T>> step, CancellationToken cancel) => RunAsync(step, alone: true, cancel);
-
-    /// <summary>Reads, in one round trip where the database can.</summary>
-    Task ReadAsync(CancellationToken cancel, params Query[] queries);
-
-    /// <summary>Writes in one transaction; answers how many rows each statement touched.</summary>
-    Task<int[]> WriteAsync(IReadOnlyList<Call> calls, CancellationToken cancel = default);
-
-    /// <summary>
-    /// While a clock that can be moved goes through its days nobody waits for any single commit, and they need not come to the disk one by one: a power cut takes the latest of
-    /// them, and never half of one. The first commit after it has ended brings all of them there.
-    /// </summary>
-    void Hurry(bool on)
-    {
-    }
-
-    /// <summary>How many have had to share the database with others so far: while it grows, whoever writes a great deal writes less at a time.</summary>
-    long Waited => 0;
-
-    /// <summary>So many blocks of new cases share a commit at most, while nobody else waits.</summary>
-    int BlocksInCommit => 1;
-
-    /// <summary>For queries only.</summary>
-    ProceduresDb Open();
-
-    /// <summary>Whether the same may work in a moment: the connection went, the database is starting or busy.</summary>
-    bool IsPassing(Exception exception);
-
-    /// <summary>What a statement adds so that two hosts do not take the same rows; empty where there is one host.</summary>
-    string SkipLocked { get; }
-
-    /// <summary>Works while no other host does under the same name; see <see cref="Turns"/>.</summary>
-    Task<T> BeforeOtherHostsAsync<T>(string name, Func<Task<T>> work) => work();
-
     /// <summary>A host is going to work here, until the store is disposed of; refuses where only one may and another does.</summary>
     Task OwnAsync(CancellationToken cancel = default) => Task.CompletedTask;
 
@@ -61,42 +14,10 @@ internal interface IStore : IAsyncDisposable
     /// <summary>Whether the schema is this program's.</summary>
     Task<bool> IsCurrentAsync(CancellationToken cancel = default);
 
-    /// <summary>The room that is left on the disk, where this machine can know it.</summary>
-    long? FreeBytes => null;
-
     /// <summary>Brings the schema up to date.</summary>
     Task MigrateAsync(CancellationToken cancel = default);
 
-    /// <summary>Writes many rows fast, in the transaction of the other ones of the same <see cref="ImportAsync"/>.</summary>
-    Task ImportAsync(IReadOnlyList<ImportTable> tables, CancellationToken cancel = default);
-
-    /// <summary>Has the database look how large its tables have become, after whoever writes a great many rows: a plan made for a handful takes seconds over a province.</summary>
-    Task MeasureAsync(CancellationToken cancel);
-
-    /// <summary>The same of those tables alone that have become twice as large since it looked last, whoever wrote them.</summary>
-    Task MeasureGrownAsync(CancellationToken cancel);
-
-    /// <summary>Now and then: what the database does not see to by itself.</summary>
-    Task TidyAsync(CancellationToken cancel = default) => Task.CompletedTask;
 }
-
-/// <summary>One step's use of the database.</summary>
-internal interface ITransaction
-{
-    Task ReadAsync(params Query[] queries);
-
-    /// <summary>Takes numbers of a register of case numbers; returns the first. Given back when the step does not commit. Only for a step alone.</summary>
-    Task<int> TakeNumbersAsync(string prefix, int year, int count);
-
-    /// <summary>Writes some rows ahead of the others; they stand or fall with <see cref="CommitAsync"/>. Only for a step alone that has taken a number. Answers how many rows each statement touched.</summary>
-    Task<int[]> WriteAsync(IReadOnlyList<Call> calls);
-
-    /// <summary>Writes all rows of the step, at once or not at all. Once for each step. The calls may be made while the first ones are written.</summary>
-    Task CommitAsync(IEnumerable<Call> calls);
-}
-
-/// <summary>A row with this key was written by somebody else meanwhile.</summary>
-internal sealed class LostRace(Exception? cause = null) : Exception("Somebody else wrote first.", cause);
 
 /// <summary>Rows to import into a table, column by column as named.</summary>
 internal sealed record ImportTable(string Name, string[] Columns, Column[] Types, IEnumerable<object?[]> Rows);

@@ -4,7 +4,7 @@ using System.Diagnostics.Metrics;
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>What an administrator watches, in numbers: never who, and never which case.</summary>
-internal static class Measures
+public static class Measures
 {
     public const string Meter = "Procedures";
 

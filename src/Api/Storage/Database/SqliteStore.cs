@@ -17,6 +17,7 @@ internal sealed class SqliteStore : IStore
     private readonly ConcurrentBag<SqliteSession> readers = [];
     private readonly Lazy<SqliteWriter> writer;
     private FileStream? owned;
+    private bool isDisposed;
 
     // Else SQLite counts every piece of memory that it takes, behind one lock for all connections. It can be told only before the first of them is opened.
     static SqliteStore()
@@ -144,6 +145,9 @@ internal sealed class SqliteStore : IStore
 
     public async ValueTask DisposeAsync()
     {
+        // the container knows it by two interfaces, and disposes of it for each
+        if (isDisposed) return;
+        isDisposed = true;
         if (writer.IsValueCreated) await writer.Value.DisposeAsync();
         CloseIdle();
         if (owned is not null) await owned.DisposeAsync();

@@ -51,10 +51,17 @@ internal sealed class Statement(string sql, params Column[] columns)
 }
 
 /// <summary>A statement and its values: our own types or plain ones.</summary>
-internal sealed record Call(Statement Statement, object?[] Values)
+public sealed class Call
 {
+    internal Call(Statement statement, object?[] values) => (Statement, Values) = (statement, values);
+
+    internal Statement Statement { get; }
+    internal object?[] Values { get; }
+
+    internal void Deconstruct(out Statement statement, out object?[] values) => (statement, values) = (Statement, Values);
+
     /// <summary>Our types become what columns hold.</summary>
-    public static object? Plain(object? value) => value switch
+    internal static object? Plain(object? value) => value switch
     {
         // PostgreSQL has no such letter; nobody types it on purpose
         string text => text.Contains('\0', StringComparison.Ordinal) ? text.Replace("\0", "", StringComparison.Ordinal) : text,
@@ -65,7 +72,7 @@ internal sealed record Call(Statement Statement, object?[] Values)
     };
 
     /// <summary>What a column of numbers holds of it.</summary>
-    public static long Number(object value) => value switch
+    internal static long Number(object value) => value switch
     {
         int number => number,
         PersonId person => person.Value,
@@ -78,4 +85,12 @@ internal sealed record Call(Statement Statement, object?[] Values)
 }
 
 /// <summary>A statement whose rows are wanted.</summary>
-internal sealed record Query(Call Call, Action<Row> Each);
+public sealed class Query
+{
+    internal Query(Call call, Action<Row> each) => (Call, Each) = (call, each);
+
+    internal Call Call { get; }
+    internal Action<Row> Each { get; }
+
+    internal void Deconstruct(out Call call, out Action<Row> each) => (call, each) = (Call, Each);
+}

@@ -9,7 +9,7 @@ namespace Procedures.Api.Storage.Database;
 /// What the database keeps in letters made for comparing: search columns, the order of people, the keys of open cases. When the rules of these letters have changed
 /// since, all of it is computed anew before the first request. Ended halfway it is done again; two hosts may do it at once.
 /// </summary>
-internal sealed class StoredSpelling(IStore store, SettingStore settings)
+internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
 {
     /// <summary>Moves on with <see cref="Folded"/>, <see cref="NameOrder"/> and <see cref="StepRows.SubjectKey"/>.</summary>
     private const string Rules = "3";
@@ -41,11 +41,11 @@ internal sealed class StoredSpelling(IStore store, SettingStore settings)
         await InBlocksAsync(new PersonId(int.MinValue), Persons, row => row.Person(0), row =>
             (Folded.Of(row.Text(1)), NameOrder.Of(row.Text(1))) is var (search, sorted) && (search != row.Text(2) || sorted != row.Text(3)) ? [PutPerson.With(row.Person(0), search, sorted)] : [], cancel);
         var organisations = new List<Call>();
-        await store.ReadAsync(cancel, new Query(Organisations.With(), row =>
+        await database.ReadAsync(cancel, new Query(Organisations.With(), row =>
         {
             if (Folded.Of($"{row.Text(1)} {row.Text(2)} {row.Text(3)}") is var search && search != row.Text(4)) organisations.Add(PutOrganisation.With(row.Int(0), search));
         }));
-        if (organisations.Count > 0) await store.WriteAsync(organisations, cancel);
+        if (organisations.Count > 0) await database.WriteAsync(organisations, cancel);
         await InBlocksAsync(default(CaseId), Cases, row => row.Case(0), OfCase, cancel);
         await settings.SetAsync(Setting, Rules, cancel);
     }
@@ -65,7 +65,7 @@ internal sealed class StoredSpelling(IStore store, SettingStore settings)
         {
             found = 0;
             var (calls, next) = (new List<Call>(), last);
-            await store.ReadAsync(cancel, new Query(read.With(last, Block), row =>
+            await database.ReadAsync(cancel, new Query(read.With(last, Block), row =>
             {
                 found++;
                 next = id(row);
@@ -73,7 +73,7 @@ internal sealed class StoredSpelling(IStore store, SettingStore settings)
             }));
             try
             {
-                if (calls.Count > 0) await store.WriteAsync(calls, cancel);
+                if (calls.Count > 0) await database.WriteAsync(calls, cancel);
                 last = next;
             }
             catch (LostRace)

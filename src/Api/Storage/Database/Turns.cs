@@ -1,13 +1,10 @@
 namespace Procedures.Api.Storage.Database;
 
 /// <summary>One after the other, on all hosts: for a rule over many cases, which the version of none of them guards. Whoever has a turn asks for no second one.</summary>
-public sealed class Turns
+public sealed class Turns(IDatabase database)
 {
     // few, as each may hold a connection; names that share one only wait for each other
     private readonly SemaphoreSlim[] doors = [.. Enumerable.Range(0, 16).Select(_ => new SemaphoreSlim(1))];
-    private readonly IStore store;
-
-    internal Turns(IStore store) => this.store = store;
 
     public async Task<T> TakeAsync<T>(string name, Func<Task<T>> work)
     {
@@ -15,7 +12,7 @@ public sealed class Turns
         await door.WaitAsync();
         try
         {
-            return await store.BeforeOtherHostsAsync(name, work);
+            return await database.BeforeOtherHostsAsync(name, work);
         }
         finally
         {

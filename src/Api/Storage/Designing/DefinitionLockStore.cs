@@ -4,10 +4,10 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Designing;
 
 /// <param name="Mine">the asking person has it</param>
-internal sealed record DefinitionLock(string Name, bool Mine, Instant Until);
+public sealed record DefinitionLock(string Name, bool Mine, Instant Until);
 
 /// <summary>Who has a procedure open for editing, on real time: renewed every half minute, forgotten after a minute and a half. It keeps nobody from saving; revisions do.</summary>
-internal sealed class DefinitionLockStore(IStore store, TimeProvider time)
+public sealed class DefinitionLockStore(IDatabase database, TimeProvider time)
 {
     private static readonly TimeSpan Lasts = TimeSpan.FromSeconds(90);
 
@@ -23,7 +23,7 @@ internal sealed class DefinitionLockStore(IStore store, TimeProvider time)
     public async Task<DefinitionLock> TakeAsync(string procedure, PersonId person, string name, bool takeOver, CancellationToken cancel = default)
     {
         var now = Instant.From(time.GetUtcNow());
-        await store.WriteAsync([Take.With(procedure, person, name, now + Lasts, now, takeOver)], cancel);
+        await database.WriteAsync([Take.With(procedure, person, name, now + Lasts, now, takeOver)], cancel);
         return await FindAsync(procedure, person, cancel) ?? new DefinitionLock(name, true, now + Lasts);
     }
 
@@ -31,9 +31,9 @@ internal sealed class DefinitionLockStore(IStore store, TimeProvider time)
     public async Task<DefinitionLock?> FindAsync(string procedure, PersonId person, CancellationToken cancel = default)
     {
         DefinitionLock? found = null;
-        await store.ReadAsync(cancel, new Query(Read.With(procedure, Instant.From(time.GetUtcNow())), row => found = new DefinitionLock(row.Text(0), row.Person(1) == person, row.Instant(2))));
+        await database.ReadAsync(cancel, new Query(Read.With(procedure, Instant.From(time.GetUtcNow())), row => found = new DefinitionLock(row.Text(0), row.Person(1) == person, row.Instant(2))));
         return found;
     }
 
-    public Task ReleaseAsync(string procedure, PersonId person, CancellationToken cancel = default) => store.WriteAsync([Release.With(procedure, person)], cancel);
+    public Task ReleaseAsync(string procedure, PersonId person, CancellationToken cancel = default) => database.WriteAsync([Release.With(procedure, person)], cancel);
 }

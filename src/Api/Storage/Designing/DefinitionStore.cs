@@ -10,7 +10,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Designing;
 
 /// <summary>The procedures of this installation, all versions.</summary>
-public sealed class DefinitionStore
+public sealed class DefinitionStore(IDatabase database, ReferenceDataCache register, TimeProvider time)
 {
     // a version behind one that is here already is not the one in force, nor is one of a procedure that the office has stopped using
     private static readonly Statement Insert = new(
@@ -24,12 +24,6 @@ public sealed class DefinitionStore
         "update definitions set published = $3 where procedure = $2 and version_id <> $1 and published and exists (select 1 from definitions where version_id = $1 and published)", Str, Str, Flag);
     private static readonly Statement ReadJson = new("select json from definitions where version_id = $1", Str);
     internal static readonly Statement MoveVersion = new("update register_version set version = version + 1 where id = 1");
-
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly TimeProvider time;
-
-    internal DefinitionStore(IStore store, ReferenceDataCache register, TimeProvider time) => (this.store, this.register, this.time) = (store, register, time);
 
     /// <summary>The latest published version of each procedure that can be begun.</summary>
     public IReadOnlyList<Definition> Published => [.. register.Current.Definitions.Published];
@@ -47,7 +41,7 @@ public sealed class DefinitionStore
     public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default)
     {
         string? json = null;
-        await store.ReadAsync(cancel, new Query(ReadJson.With(versionId), row => json = row.Text(0)));
+        await database.ReadAsync(cancel, new Query(ReadJson.With(versionId), row => json = row.Text(0)));
         return json;
     }
 
@@ -58,7 +52,7 @@ public sealed class DefinitionStore
     {
         var document = WorkflowDocument.Parse(json);
         if (publish && DefinitionChecks.Errors(document, register.CheckFacts()) is { IsEmpty: false } errors) throw new DefinitionRefusedException(errors);
-        var touched = await store.WriteAsync([.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()], cancel);
+        var touched = await database.WriteAsync([.. Adding(document.ToDefinition(), json, publish), MoveVersion.With()], cancel);
         if (touched[0] == 0) return false;
         await register.RefreshAsync(cancel);
         return true;
@@ -77,7 +71,7 @@ public sealed class DefinitionStore
             if (DefinitionChecks.Errors(file.Document, facts) is { IsEmpty: false } errors)
                 throw new ConfigurationFaultException($"{file.Path}: {new DefinitionRefusedException(errors).Message}");
         }
-        await store.WriteAsync([.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()], cancel);
+        await database.WriteAsync([.. files.SelectMany(file => Adding(file.Definition, file.Json, publish: true)), MoveVersion.With()], cancel);
         await register.ReloadAsync(definitions, cancel);
     }
 

@@ -26,10 +26,10 @@ public sealed record DefinitionVersion(
 /// <summary>What somebody wants to save: the drawing, on top of which version and revision he drew it.</summary>
 /// <param name="Revision">null: the version's id says it alone</param>
 /// <param name="OnTop">the version that he edited; null: the revision says it alone, or the procedure is new</param>
-internal sealed record DefinitionSaving(string Procedure, string? OnTop, int? Revision, string Name, Func<string, int, string> Json, PersonId Author, string AuthorName);
+public sealed record DefinitionSaving(string Procedure, string? OnTop, int? Revision, string Name, Func<string, int, string> Json, PersonId Author, string AuthorName);
 
 /// <summary>The versions of all procedures for those who draw them. Cases ask <see cref="DefinitionStore"/>, which knows those that were published.</summary>
-internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache register, TimeProvider time, CaseClock clock)
+public sealed class DefinitionVersionStore(IDatabase database, ReferenceDataCache register, TimeProvider time, CaseClock clock)
 {
     private const string Columns =
         "version_id, procedure, version, published, name, created_at, revision, saved_at, author_name, published_at, reason, exists (select 1 from publications where publications.version_id = definitions.version_id and undone_at is not null)";
@@ -71,7 +71,7 @@ internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache re
     public async Task<string?> JsonAsync(string versionId, CancellationToken cancel = default)
     {
         string? json = null;
-        await store.ReadAsync(cancel, new Query(ReadJson.With(versionId), row => json = row.Text(0)));
+        await database.ReadAsync(cancel, new Query(ReadJson.With(versionId), row => json = row.Text(0)));
         return json;
     }
 
@@ -80,7 +80,7 @@ internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache re
     {
         var found = new Dictionary<string, string>();
         Query[] queries = [.. versionIds.Distinct().Select(id => new Query(ReadJson.With(id), row => found[id] = row.Text(0)))];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return found;
     }
 
@@ -96,7 +96,7 @@ internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache re
             return null;
         var (id, number) = latest is { IsDraft: true } ? (latest.Id, latest.Version) : (NewId(), (latest?.Version ?? 0) + 1);
         var json = saving.Json(id, number);
-        var touched = await store.WriteAsync([latest is { IsDraft: true }
+        var touched = await database.WriteAsync([latest is { IsDraft: true }
             ? Update.With(id, latest.Revision, saving.Name, json, Now, saving.Author, saving.AuthorName)
             : Insert.With(id, saving.Procedure, number, false, saving.Name, json, Now, (latest?.Revision ?? 0) + 1, saving.Author, saving.AuthorName)], cancel);
         return touched[0] == 0 ? null : (await OfAsync(saving.Procedure, cancel)).FirstOrDefault(version => version.Id == id);
@@ -107,7 +107,7 @@ internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache re
     /// <returns>false when the draft was saved, published or deleted meanwhile</returns>
     public async Task<bool> PublishAsync(DefinitionVersion draft, string json, string? reason, PersonId author, string authorName, CancellationToken cancel = default, params Call[] also)
     {
-        var touched = await store.WriteAsync(
+        var touched = await database.WriteAsync(
         [
             PublishDraft.With(draft.Id, draft.Revision, true, Now, reason, author, authorName), DefinitionStore.Supersede.With(draft.Id, draft.Procedure, false),
             FirstDayStore.OfNew(draft.Procedure, draft.Id, clock.Today), .. SwitchStore.OfNew(WorkflowDocument.Parse(json).ToDefinition()), .. also, DefinitionStore.MoveVersion.With(),
@@ -123,7 +123,7 @@ internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache re
     public async Task<bool> HasCasesAsync(string versionId, CancellationToken cancel = default)
     {
         var has = false;
-        await store.ReadAsync(cancel, new Query(HasCases.With(versionId), row => has = row.Flag(0)));
+        await database.ReadAsync(cancel, new Query(HasCases.With(versionId), row => has = row.Flag(0)));
         return has;
     }
 
@@ -132,7 +132,7 @@ internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache re
 
     private async Task<bool> MoveAsync(CancellationToken cancel, params Call[] calls)
     {
-        var touched = await store.WriteAsync([.. calls, DefinitionStore.MoveVersion.With()], cancel);
+        var touched = await database.WriteAsync([.. calls, DefinitionStore.MoveVersion.With()], cancel);
         await register.RefreshAsync(cancel);
         return touched[..^1].Any(count => count > 0);
     }
@@ -140,7 +140,7 @@ internal sealed class DefinitionVersionStore(IStore store, ReferenceDataCache re
     private async Task<ImmutableArray<DefinitionVersion>> ReadAsync(Call call, CancellationToken cancel)
     {
         var found = ImmutableArray.CreateBuilder<DefinitionVersion>();
-        await store.ReadAsync(cancel, new Query(call, row => found.Add(new(
+        await database.ReadAsync(cancel, new Query(call, row => found.Add(new(
             row.Text(0), row.Text(1), row.Int(2), row.Flag(3), row.Text(4), row.Instant(5), row.Int(6), row.Instant(7), row.Text(8), row.InstantOrNull(9), row.TextOrNull(10), row.Flag(11),
             IsLatest: found.Count == 0 || found[^1].Procedure != row.Text(1)))));
         return found.ToImmutable();

@@ -14,13 +14,14 @@ namespace Procedures.Api.Storage.Figures;
 /// <param name="Case">null: the organisation has none yet</param>
 /// <param name="Counts">what it adds to the figure: 0 or 1 of 1; of a text so many members of those who are to hear it</param>
 /// <param name="On">when it was raised, or is due</param>
-internal readonly record struct FigureCase(CaseId? Case, OrganisationId Organisation, FigureNumber Counts, DateOnly? On);
+public readonly record struct FigureCase(CaseId? Case, OrganisationId Organisation, FigureNumber Counts, DateOnly? On);
 
 /// <summary>
 /// The cases behind the figures of a unit, one by one: a figure is the sum of the rows that its list shows. Need-to-know cases are among none of them.
 /// </summary>
-internal sealed class FigureCaseStore(IStore store, CampaignStore campaigns, FigureStore reads, ReferenceDataCache register)
+public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns, FigureStore reads, ReferenceDataCache register)
 {
+    private static readonly ManyStatement ReadNames = new("select id, number, subject_name from cases where id in ($keys)", Column.Case);
     private const string Congress = "branch-congress", Proposal = "proposal", Programme = "work-programme", Dissemination = "dissemination";
     private static readonly string[] Transfers = ["transfer", "transfer-in", "transfer-batch"];
 
@@ -68,7 +69,7 @@ internal sealed class FigureCaseStore(IStore store, CampaignStore campaigns, Fig
         if (tasks is not null || inTime is not null) queries.Add(new(ReadTasks.With([Programme, .. begun]), row => AddTask(row, period, tasks, inTime)));
         var texts = new Dictionary<CaseId, FigureCase>();
         if (Wanted(Figure.Informed) is not null) queries.Add(new(ReadTexts.With([Dissemination, .. begun, period.First, period.Last]), row => AddText(row, texts)));
-        if (queries.Count > 0) await store.ReadAsync(cancel, [.. queries]);
+        if (queries.Count > 0) await database.ReadAsync(cancel, [.. queries]);
         if (found.ContainsKey(Figure.Informed)) found[Figure.Informed] = [.. texts.Values];
         if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses) found[Figure.Congresses] = congresses;
         // what was late on another day nobody knows any more
@@ -112,7 +113,7 @@ internal sealed class FigureCaseStore(IStore store, CampaignStore campaigns, Fig
     {
         if (await CampaignAsync(period, cancel) is not var (stored, opens)) return null;
         var rows = new List<FigureCase>();
-        await store.ReadAsync(cancel, new Query(ReadCongresses.With(stored.Id, stored.Step, path, SubCaseStore.EndOf(path), new ScopeKey(opens, 0).Row, new ScopeKey(opens + 1, 0).Row), row =>
+        await database.ReadAsync(cancel, new Query(ReadCongresses.With(stored.Id, stored.Step, path, SubCaseStore.EndOf(path), new ScopeKey(opens, 0).Row, new ScopeKey(opens + 1, 0).Row), row =>
         {
             var held = row.Text(2) == "done" ? row.DayOrNull(3) : null;
             rows.Add(new(row.CaseOrNull(0), row.Organisation(1), new(held <= period.Last ? 1 : 0, 1), held));
@@ -130,5 +131,14 @@ internal sealed class FigureCaseStore(IStore store, CampaignStore campaigns, Fig
             if (opens >= 0) return (stored, opens);
         }
         return null;
+    }
+
+    /// <summary>Number and subject of cases that a figure counts.</summary>
+    public async Task<Dictionary<CaseId, (string Number, string Name)>> NamesAsync(IEnumerable<CaseId> ids, CancellationToken cancel)
+    {
+        var names = new Dictionary<CaseId, (string, string)>();
+        Query[] queries = [.. ReadNames.Of(ids, row => names[row.Case(0)] = (row.Text(1), row.Text(2)))];
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
+        return names;
     }
 }

@@ -13,7 +13,7 @@ namespace Procedures.Api.Storage.Figures;
 public sealed record FigureLock(Instant At, PersonId By, IReadOnlyDictionary<string, FigureNumber> Figures);
 
 /// <summary>Reads what organisations have locked.</summary>
-internal sealed class FigureLockStore(IStore store, ReferenceDataCache register)
+public sealed class FigureLockStore(IDatabase database, ReferenceDataCache register)
 {
     private static readonly Statement ReadOne = new(
         "select at, \"by\", figures from figure_locks where first_day = $1 and last_day = $2 and organisation = $3 and undone_at is null order by id desc limit 1", Day, Day, Int);
@@ -30,7 +30,7 @@ internal sealed class FigureLockStore(IStore store, ReferenceDataCache register)
     public async Task<FigureLock?> OfAsync(OrganisationId organisation, FigurePeriod period, CancellationToken cancel = default)
     {
         FigureLock? found = null;
-        await store.ReadAsync(cancel, new Query(ReadOne.With(period.First, period.Last, organisation), row => found = new(row.Instant(0), row.Person(1), Read(row.Text(2)))));
+        await database.ReadAsync(cancel, new Query(ReadOne.With(period.First, period.Last, organisation), row => found = new(row.Instant(0), row.Person(1), Read(row.Text(2)))));
         return found;
     }
 
@@ -39,14 +39,14 @@ internal sealed class FigureLockStore(IStore store, ReferenceDataCache register)
     {
         var tree = register.Current.Directory;
         var below = ReportingUnits.Below(organisation, tree, period.Last).ToHashSet();
-        return below.Count == 0 ? (0, 0) : ((await WhoAsync(period, queries => store.ReadAsync(cancel, queries))).Count(below.Contains), below.Count);
+        return below.Count == 0 ? (0, 0) : ((await WhoAsync(period, queries => database.ReadAsync(cancel, queries))).Count(below.Contains), below.Count);
     }
 
     /// <summary>Everything that was locked of a period.</summary>
     public async Task<Dictionary<OrganisationId, FigureLock>> AllAsync(FigurePeriod period, CancellationToken cancel = default)
     {
         var found = new Dictionary<OrganisationId, FigureLock>();
-        await store.ReadAsync(cancel, new Query(ReadAll.With(period.First, period.Last), row => found[row.Organisation(0)] = new(row.Instant(1), row.Person(2), Read(row.Text(3)))));
+        await database.ReadAsync(cancel, new Query(ReadAll.With(period.First, period.Last), row => found[row.Organisation(0)] = new(row.Instant(1), row.Person(2), Read(row.Text(3)))));
         return found;
     }
 

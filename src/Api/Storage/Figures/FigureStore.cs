@@ -20,7 +20,7 @@ namespace Procedures.Api.Storage.Figures;
 /// <param name="Month">the latest month of which anything is known; null: none</param>
 /// <param name="Met">of the cells that owed a meeting in it</param>
 /// <param name="Pausing">cells that did not meet in the two latest months that are over</param>
-internal sealed record CellMeetingCounts(FigureNumber Keeping, Period? Month, FigureNumber Met, int Pausing)
+public sealed record CellMeetingCounts(FigureNumber Keeping, Period? Month, FigureNumber Met, int Pausing)
 {
     /// <summary>Whom <see cref="Keeping"/> counts: the cells that owed all meetings, and whether each met.</summary>
     public ImmutableArray<(OrganisationId Cell, bool Keeps)> Owing { get; init; } = [];
@@ -29,13 +29,13 @@ internal sealed record CellMeetingCounts(FigureNumber Keeping, Period? Month, Fi
 /// <summary>Late work of the cases of one organisation.</summary>
 /// <param name="Path">its way from the province</param>
 /// <param name="Since">the earliest of the days on which it was due</param>
-internal readonly record struct LateWork(string Path, int Count, DateOnly Since);
+public readonly record struct LateWork(string Path, int Count, DateOnly Since);
 
 /// <summary>What organisations had said of themselves by a day, and what their congresses had decided.</summary>
-internal sealed record SaidByOrganisations(IReadOnlyDictionary<OrganisationId, CellProfile> Profiles, IReadOnlyDictionary<OrganisationId, int> Seats);
+public sealed record SaidByOrganisations(IReadOnlyDictionary<OrganisationId, CellProfile> Profiles, IReadOnlyDictionary<OrganisationId, int> Seats);
 
 /// <summary>What cases and records say of a unit, counted by the database. Need-to-know cases are in no count.</summary>
-internal sealed class FigureStore(IStore store, ReferenceDataCache register)
+public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
 {
     private const string Regular = "cell-meeting", Thematic = "thematic-meeting";
 
@@ -84,7 +84,7 @@ internal sealed class FigureStore(IStore store, ReferenceDataCache register)
     public async Task<SaidByOrganisations> SaidAsync(DateOnly on, CancellationToken cancel)
     {
         var (profiles, seats) = (new Dictionary<OrganisationId, CellProfile>(), new Dictionary<OrganisationId, int>());
-        await store.ReadAsync(cancel, new Query(ReadSaid.With(on), row =>
+        await database.ReadAsync(cancel, new Query(ReadSaid.With(on), row =>
         {
             using var data = JsonDocument.Parse(row.Text(2));
             if (row.Text(0) == RecordKinds.Profile) profiles[row.Organisation(1)] = CellProfile.Read(data.RootElement);
@@ -102,7 +102,7 @@ internal sealed class FigureStore(IStore store, ReferenceDataCache register)
         var counts = new Dictionary<string, FigureNumber>();
         Query Periods(string procedure, Period[] of) => new(ReadPeriods.With(procedure, of[0].Id, of[^1].Id, path, end), row => counts[row.Text(0)] = new(row.Long(2), row.Long(1)));
         if (months.Length == 0) return new(FigureNumber.Unknown, null, FigureNumber.Unknown, 0);
-        await store.ReadAsync(cancel, [Periods(Regular, months), .. quarters.Length > 0 ? [Periods(Thematic, quarters)] : Array.Empty<Query>()]);
+        await database.ReadAsync(cancel, [Periods(Regular, months), .. quarters.Length > 0 ? [Periods(Thematic, quarters)] : Array.Empty<Query>()]);
         // a period in which nobody had a case was before the program
         Period[] over = [.. months.Where(month => counts.ContainsKey(month.Id) && IsOver(month))], overQuarters = [.. quarters.Where(quarter => counts.ContainsKey(quarter.Id) && IsOver(quarter))];
         var latest = months.LastOrDefault(month => counts.ContainsKey(month.Id));
@@ -116,7 +116,7 @@ internal sealed class FigureStore(IStore store, ReferenceDataCache register)
         if (over.Length > 0) queries.Add(Kept(Regular, over));
         if (overQuarters.Length > 0) queries.Add(Kept(Thematic, overQuarters));
         if (over.Length > 1) queries.Add(new(ReadPausing.With(Regular, over[^2].Id, over[^1].Id, path, end), row => pausing = (int)row.Long(0)));
-        if (queries.Count > 0) await store.ReadAsync(cancel, [.. queries]);
+        if (queries.Count > 0) await database.ReadAsync(cancel, [.. queries]);
         var all = (over.Length > 0 ? 1 : 0) + (overQuarters.Length > 0 ? 1 : 0);
         return new(all == 0 ? FigureNumber.Unknown : new(owed.Count(cell => cell.Value == all && kept.GetValueOrDefault(cell.Key) == all), owed.Count(cell => cell.Value == all)),
             latest, latest is null ? FigureNumber.Unknown : counts[latest.Id], pausing)
@@ -136,7 +136,7 @@ internal sealed class FigureStore(IStore store, ReferenceDataCache register)
     {
         var late = new List<LateWork>();
         var byThemselves = ByThemselves();
-        await store.ReadAsync(cancel, new Query(ReadLate.With(today, path, SubCaseStore.EndOf(path)), row =>
+        await database.ReadAsync(cancel, new Query(ReadLate.With(today, path, SubCaseStore.EndOf(path)), row =>
         {
             if (!row.Flag(2) || !byThemselves.Contains(row.Text(1))) late.Add(new(row.Text(0), (int)row.Long(3), row.Day(4)));
         }));
@@ -148,7 +148,7 @@ internal sealed class FigureStore(IStore store, ReferenceDataCache register)
     {
         var late = new Dictionary<CaseId, FigureCase>();
         var byThemselves = ByThemselves();
-        await store.ReadAsync(cancel, new Query(ReadLateCases.With(today, path, SubCaseStore.EndOf(path)), row =>
+        await database.ReadAsync(cancel, new Query(ReadLateCases.With(today, path, SubCaseStore.EndOf(path)), row =>
         {
             if (!procedures.Contains(row.Text(2)) || row.Flag(4) && byThemselves.Contains(row.Text(3))) return;
             var (id, due) = (row.Case(0), row.Day(5));
@@ -165,7 +165,7 @@ internal sealed class FigureStore(IStore store, ReferenceDataCache register)
         List<PersonId>[] holders = [.. units.Select(_ => new List<PersonId>())];
         var first = new (CaseId, int)?[units.Count];
         if (units.Count > 0)
-            await store.ReadAsync(cancel, [.. units.Select((unit, at) => new Query(ReadHolders.With(unit.Since, unit.Path, unit.Itself ? unit.Path + "!" : SubCaseStore.EndOf(unit.Path)), row =>
+            await database.ReadAsync(cancel, [.. units.Select((unit, at) => new Query(ReadHolders.With(unit.Since, unit.Path, unit.Itself ? unit.Path + "!" : SubCaseStore.EndOf(unit.Path)), row =>
             {
                 if (row.Flag(3) && byThemselves.Contains(row.Text(2))) return;
                 var deadline = (row.Case(0), row.Int(1));

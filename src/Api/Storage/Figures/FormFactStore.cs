@@ -15,7 +15,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Figures;
 
 /// <summary>Reads what forms count beside the members themselves: ratings, awards, badges, cards, and what admissions asked of people.</summary>
-internal sealed class FormFactStore(IStore store, RatingStore ratings)
+public sealed class FormFactStore(IDatabase database, RatingStore ratings)
 {
     private const string Standing = "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
@@ -33,7 +33,7 @@ internal sealed class FormFactStore(IStore store, RatingStore ratings)
     {
         var counts = new Dictionary<(OrganisationId, string), long>();
         foreach (var (path, count) in await ratings.OfAsync(RatingForm.YearOf(period), cancel)) Add(PlaceIn(path), RatingForm.FigureOf(count.Object, count.Grade), count.Count);
-        await store.ReadAsync(cancel,
+        await database.ReadAsync(cancel,
             new(ReadKind.With(RecordKinds.Award, period.First, period.Last), row => Note(row, data => ServiceForm.AwardOf(!row.IsNull(0), Value.At(data, "form").Print()))),
             new(ReadKind.With(RecordKinds.Badge, period.First, period.Last), row => Note(row, data => Value.At(data, "milestone").Whole is { } years ? ServiceForm.BadgeOf(years) : null)),
             new(ReadCards.With(period.First, period.Last), row => Note(row, data => ServiceForm.CardsOf(again: Value.At(data, "reason").Print() is not ("" or "new")))));
@@ -56,7 +56,7 @@ internal sealed class FormFactStore(IStore store, RatingStore ratings)
     {
         var cases = new Dictionary<CaseId, PersonId>();
         Query[] whose = [.. ReadCases.Of(people, row => cases[row.Case(0)] = row.Person(1))];
-        if (whose.Length > 0) await store.ReadAsync(cancel, whose);
+        if (whose.Length > 0) await database.ReadAsync(cancel, whose);
         var asked = new Dictionary<PersonId, AdmittedPerson>();
         Query[] first = [.. ReadFirst.Of(cases.Keys, row =>
         {
@@ -64,7 +64,7 @@ internal sealed class FormFactStore(IStore store, RatingStore ratings)
                 if (done.Data.ValueKind == JsonValueKind.Object && done.Data.TryGetProperty("education", out var education))
                     asked[cases[row.Case(8)]] = new(Value.At(done.Data, "youthUnion").YesNo, Value.From(education).Print(), Value.At(done.Data, "religion").Print());
         })];
-        if (first.Length > 0) await store.ReadAsync(cancel, first);
+        if (first.Length > 0) await database.ReadAsync(cancel, first);
         return asked.ToFrozenDictionary();
     }
 

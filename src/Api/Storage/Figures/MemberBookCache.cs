@@ -11,7 +11,7 @@ namespace Procedures.Api.Storage.Figures;
 /// The register's people in memory, as figures count them. Rows are only ever added, so a count says whether there is anything new, and then only the histories of those are
 /// read to whom something was added.
 /// </summary>
-public sealed class MemberBookCache : IDisposable
+public sealed class MemberBookCache(IDatabase database) : IDisposable
 {
     /// <summary>Two hosts write at once, and a row with a lower number may come later: so far back it is looked for.</summary>
     private const int Overlap = 1_000;
@@ -21,11 +21,8 @@ public sealed class MemberBookCache : IDisposable
     private static readonly Statement ReadSince = new(
         "select record, valid_from, valid_to, recorded_at, cause, person, id from member_rows where person in (select person from member_rows where id > $1) order by person, id", Long);
 
-    private readonly IStore store;
     private readonly SemaphoreSlim reading = new(1);
     private volatile Known? known;
-
-    internal MemberBookCache(IStore store) => this.store = store;
 
     /// <summary>As the register is now. The first time takes a second for a province.</summary>
     public async Task<MemberBook> CurrentAsync(CancellationToken cancel = default)
@@ -49,14 +46,14 @@ public sealed class MemberBookCache : IDisposable
     private async Task<long> CountAsync(CancellationToken cancel)
     {
         var rows = 0L;
-        await store.ReadAsync(cancel, new Query(ReadCount.With(), row => rows = row.Long(0)));
+        await database.ReadAsync(cancel, new Query(ReadCount.With(), row => rows = row.Long(0)));
         return rows;
     }
 
     private async Task<Known> ReadAllAsync(CancellationToken cancel)
     {
         var histories = new Histories(0);
-        await store.ReadAsync(cancel, new Query(ReadAll.With(), histories.Add));
+        await database.ReadAsync(cancel, new Query(ReadAll.With(), histories.Add));
         var stretches = histories.End();
         return new(MemberBook.Of(stretches), histories.Rows, histories.Last, [.. histories.Recent.Where(id => id > histories.Last - Overlap)]);
     }
@@ -65,7 +62,7 @@ public sealed class MemberBookCache : IDisposable
     {
         var from = Math.Max(0, before.Last - Overlap);
         var histories = new Histories(from);
-        await store.ReadAsync(cancel, new Query(ReadSince.With(from), histories.Add));
+        await database.ReadAsync(cancel, new Query(ReadSince.With(from), histories.Add));
         var stretches = histories.End();
         return new(before.Book.With(histories.People, stretches), before.Rows + histories.Recent.Count(id => !before.Recent.Contains(id)), Math.Max(before.Last, histories.Last),
             [.. before.Recent.Concat(histories.Recent).Where(id => id > histories.Last - Overlap)]);

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations.Matching;
 using Procedures.Running;
 
@@ -47,11 +46,7 @@ public sealed record ImportCounts(int New = 0, int Changed = 0, int Same = 0, in
 /// <param name="Posts">who leaves a cell in which he holds a post: whether that ends is asked</param>
 public sealed record ImportHead(
     ReadNote? Refused, ImmutableArray<ReadSheet> Sheets, ImmutableArray<ReadNote> Notes, ImmutableArray<ReadQuestion> Questions, ImmutableArray<ReadQuestion> Posts, ImmutableArray<string> Unused, int Skipped,
-    ImmutableArray<ImmutableArray<string>> FirstRows)
-{
-    public static ImportHead Of(ReadHead head) => new(
-        head.Refusal is { } refusal ? new(refusal.Code, refusal.Sentence) : null, head.Sheets, head.Notes, head.Questions, [], head.Unused, head.Skipped, head.FirstRows);
-}
+    ImmutableArray<ImmutableArray<string>> FirstRows);
 
 /// <summary>What came of confirming, and of undoing it.</summary>
 /// <param name="Written">lines written into the register</param>
@@ -85,7 +80,7 @@ public sealed record LineRemarks(ImmutableArray<FieldChange> Changes, Text? Reas
 }
 
 /// <summary>How what belongs to an import stands in columns.</summary>
-internal static class ImportJson
+public static class ImportJson
 {
     public static string Write<T>(T value) => JsonSerializer.Serialize(value, CaseJson.Options);
     public static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, CaseJson.Options)!;

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Procedures.Api.Application.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Organisations.Matching;
 using static Procedures.Api.Storage.Database.Column;
@@ -11,9 +10,18 @@ namespace Procedures.Api.Storage.Imports;
 /// <param name="Role">null: the words were not understood</param>
 public sealed record OfferedPost(PersonId Person, string Name, string? Role, OrganisationId? At, string Words);
 
-/// <summary>Reads the lines of an import.</summary>
-internal static class ImportLineStore
+/// <summary>The lines of an import.</summary>
+public static class ImportLineStore
 {
+    private static readonly Statement TakeNumbers = new(
+        """
+        insert into settings (name, value) values ('last-person', (select cast(coalesce(max(id), 0) + $1 as varchar(20)) from persons))
+        on conflict (name) do update set value = cast(case when cast(settings.value as bigint) >= (select coalesce(max(id), 0) from persons)
+        then cast(settings.value as bigint) + $1 else (select max(id) + $1 from persons) end as varchar(20)) returning value
+        """, Int);
+    private static readonly Statement ReadCounts = new(
+        "select s.state, count(r.state) from (select 'new' as state union all select 'changed' union all select 'same' union all select 'conflict') s left join import_rows r on r.import = $1 and r.state = s.state group by s.state", Int);
+    private static readonly Statement SetConflict = new("update import_rows set state = 'conflict', told = $3 where import = $1 and number = $2 and state in ('new', 'changed', 'same')", Int, Int, Str);
     private const string Columns = "select number, sheet, row, state, name, organisation, person, line, told, post, post_at, post_words, personal_key, card_key from import_rows";
 
     private static readonly Statement Page = new($"{Columns} where import = $1 and state = $2 and number > $3 order by number limit $4", Int, Str, Int, Int);
@@ -25,11 +33,11 @@ internal static class ImportLineStore
         """);
 
     /// <summary>Lines of a state, from after a number on.</summary>
-    public static async Task<(ImmutableArray<ImportLine> Lines, int? Next)> OfAsync(IStore store, int import, RowState state, int after, int size, CancellationToken cancel = default)
+    public static async Task<(ImmutableArray<ImportLine> Lines, int? Next)> OfAsync(IDatabase database, int import, RowState state, int after, int size, CancellationToken cancel = default)
     {
         var lines = ImmutableArray.CreateBuilder<ImportLine>(size);
         var more = false;
-        await store.ReadAsync(cancel, new Query(Page.With(import, state.Id(), after, size + 1), row =>
+        await database.ReadAsync(cancel, new Query(Page.With(import, state.Id(), after, size + 1), row =>
         {
             if (lines.Count < size) lines.Add(Read(row));
             else more = true;
@@ -38,31 +46,20 @@ internal static class ImportLineStore
     }
 
     /// <summary>"Đảng viên!20".</summary>
-    public static async Task<ImportLine?> FindAsync(IStore store, int import, string place)
+    public static async Task<ImportLine?> FindAsync(IDatabase database, int import, string place)
     {
         var mark = place.LastIndexOf('!');
         if (mark < 0 || !int.TryParse(place[(mark + 1)..], NumberStyles.None, CultureInfo.InvariantCulture, out var at)) return null;
         ImportLine? found = null;
-        await store.ReadAsync(default, new Query(AtPlace.With(import, place[..mark], at), row => found ??= Read(row)));
+        await database.ReadAsync(default, new Query(AtPlace.With(import, place[..mark], at), row => found ??= Read(row)));
         return found;
     }
 
-    /// <summary>The line as it was taken from the file, with those whom it may mean.</summary>
-    public static TakenLine Taken(ImportLine line)
-    {
-        PersonId[] candidates = [.. line.Told.Choices.Where(choice => choice.Id.StartsWith("person/", StringComparison.Ordinal)).Select(choice => new PersonId(int.Parse(choice.Id["person/".Length..], CultureInfo.InvariantCulture)))];
-        var found = candidates.Length > 0 ? new FoundPerson(FoundBy.Several, candidates[0], 0, [.. candidates]) : line.Person is { } person ? new(FoundBy.Number, person, 0, []) : FoundPerson.Nobody;
-        return new(line.Number, line.At, line.Line!, line.PersonalKey, line.CardKey, null, found)
-        {
-            Post = line.Post, PostAt = line.PostAt, PostWords = line.PostWords, Notes = line.Told.Notes.IsDefault ? [] : line.Told.Notes,
-        };
-    }
-
     /// <summary>The posts of all files that were confirmed, in their order.</summary>
-    public static async Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(IStore store, CancellationToken cancel = default)
+    public static async Task<ImmutableArray<OfferedPost>> OfferedPostsAsync(IDatabase database, CancellationToken cancel = default)
     {
         var offered = ImmutableArray.CreateBuilder<OfferedPost>();
-        await store.ReadAsync(cancel, new Query(Offered.With(), row => offered.Add(new(row.Person(0), row.Text(1), row.TextOrNull(2), row.OrganisationOrNull(3), row.Text(4)))));
+        await database.ReadAsync(cancel, new Query(Offered.With(), row => offered.Add(new(row.Person(0), row.Text(1), row.TextOrNull(2), row.OrganisationOrNull(3), row.Text(4)))));
         return offered.ToImmutable();
     }
 
@@ -76,4 +73,23 @@ internal static class ImportLineStore
         Code = row.TextOrNull(7) is { } listed && !IsMember(listed) && ImportJson.Read<ListedOrganisation>(listed) is { Provisional: false } one ? one.Code : null,
         Post = row.TextOrNull(9), PostAt = row.OrganisationOrNull(10), PostWords = row.TextOrNull(11), PersonalKey = row.IsNull(12) ? 0 : row.Long(12), CardKey = row.IsNull(13) ? 0 : row.Long(13),
     };
+
+    /// <summary>Numbers for people who may come: whoever is left out leaves a gap, and nobody else gets it.</summary>
+    public static Task<int> ReservePersonIdsAsync(IDatabase database, int count, CancellationToken cancel) => database.RunAsync(async session =>
+    {
+        var last = 0;
+        await session.ReadAsync(new Query(TakeNumbers.With(count), row => last = int.Parse(row.Text(0), System.Globalization.CultureInfo.InvariantCulture)));
+        await session.CommitAsync([]);
+        return last - count + 1;
+    }, alone: true, cancel);
+
+    /// <summary>Writes a block of lines beside the register.</summary>
+    public static Task AddAsync(IDatabase database, int import, IReadOnlyList<StagedLine> lines, CancellationToken cancel) => database.ImportAsync([StagedLine.Table(import, lines)], cancel);
+
+    /// <summary>How many lines are new, changed, the same, and in conflict.</summary>
+    public static Task<List<(string State, int Lines)>> CountMatchedAsync(IDatabase database, int import, CancellationToken cancel) =>
+        database.ListAsync(ReadCounts.With(import), row => (row.Text(0), row.Int(1)), cancel);
+
+    public static Task SetConflictAsync(IDatabase database, int import, int line, LineRemarks remarks, CancellationToken cancel) =>
+        database.WriteAsync([SetConflict.With(import, line, ImportJson.Write(remarks))], cancel);
 }

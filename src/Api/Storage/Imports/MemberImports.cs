@@ -4,16 +4,15 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
-using Procedures.Running;
 
 namespace Procedures.Api.Storage.Imports;
 
 /// <summary>What a step of an import has written, beside what it tells.</summary>
 /// <param name="After">the posts and the tree as they are then; null when they stay</param>
-internal sealed record ImportWritten(ImportOutcome Outcome, OrganisationDirectory? After = null);
+public sealed record ImportWritten(ImportOutcome Outcome, OrganisationDirectory? After = null);
 
 /// <summary>Writes a list of members into the register, or takes it back: inside the one transaction of the act.</summary>
-internal sealed class MemberImports(RegisterPeople people, CaseClock clock)
+public sealed class MemberImports(RegisterPeople people, CaseClock clock)
 {
     private const int Block = 250;
     private static readonly LineRemarks Overtaken = new([], new("Sổ đã thay đổi về đồng chí này sau khi xem trước.", "The register has changed about this person since the preview."));

@@ -11,15 +11,11 @@ namespace Procedures.Api.Storage.Imports;
 /// Finds people by their numbers without keeping these: the first 64 bits of an HMAC-SHA-256 under the key of the installation, Register:NumberKey, or one that is
 /// made at first use and kept in the settings.
 /// </summary>
-public sealed class PersonNumbers
+public sealed class PersonNumbers(SettingStore settings, string? configured)
 {
     internal const string Setting = "number-key";
 
-    private readonly SettingStore settings;
-    private readonly string? configured;
     private byte[]? key;
-
-    internal PersonNumbers(SettingStore settings, string? configured) => (this.settings, this.configured) = (settings, configured);
 
     /// <summary>Before the first number is asked for.</summary>
     public async Task LoadAsync(CancellationToken cancel = default) => key ??= configured is { Length: > 0 } own ? SHA256.HashData(Encoding.UTF8.GetBytes(own))
@@ -30,7 +26,7 @@ public sealed class PersonNumbers
     public long Card(string? number) => Of('c', number);
 
     /// <summary>What somebody is found by.</summary>
-    internal static PersonKeys Keys(string name, KnownDay? born, string? memberNumber, long personal, long card) =>
+    public static PersonKeys Keys(string name, KnownDay? born, string? memberNumber, long personal, long card) =>
         new(personal, card, memberNumber is null ? 0 : Plain(SameWords.Of(memberNumber)), Plain(SameWords.Of(name)), Plain(Folded.Of(name)), born);
 
     private long Of(char kind, string? number)

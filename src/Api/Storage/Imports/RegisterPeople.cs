@@ -13,10 +13,10 @@ namespace Procedures.Api.Storage.Imports;
 /// <summary>What the register knows of somebody whom a line means.</summary>
 /// <param name="Seen">the last row of his history</param>
 /// <param name="OpenCase">a case about him that is open, in words</param>
-internal sealed record FoundInRegister(KnownMember Known, ImmutableArray<MemberRow> History, long Seen, long PersonalKey, long CardKey, string? OpenCase);
+public sealed record FoundInRegister(KnownMember Known, ImmutableArray<MemberRow> History, long Seen, long PersonalKey, long CardKey, string? OpenCase);
 
 /// <summary>Reads people for matching: all of them once as keys, and in blocks whom lines mean.</summary>
-internal sealed class RegisterPeople(IStore store, Func<string, string> procedureName)
+public sealed class RegisterPeople(IDatabase database, Func<string, string> procedureName)
 {
     private const int Many = StepStatements.Many;
 
@@ -39,8 +39,8 @@ internal sealed class RegisterPeople(IStore store, Func<string, string> procedur
     public async Task<(KnownPeople People, long Seen, DateOnly? First)> AllAsync(DateOnly on, CancellationToken cancel)
     {
         var count = 0;
-        await store.ReadAsync(cancel, new Query(Count.With(), row => count = (int)row.Long(0)));
-        return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, queries => store.ReadAsync(cancel, queries));
+        await database.ReadAsync(cancel, new Query(Count.With(), row => count = (int)row.Long(0)));
+        return await ReadAsync(new KnownPeople(count), Everybody.With(), Cards.With(), on, queries => database.ReadAsync(cancel, queries));
     }
 
     /// <summary>Only those of whom something was written after a row.</summary>

@@ -1,4 +1,3 @@
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
@@ -8,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Imports;
 
 /// <summary>A line of an import as it is written beside the register: what becomes of it, and whoever is new as he will stand there.</summary>
-internal sealed record StagedLine(int Number, LinePlace At, RowState State, string Name)
+public sealed record StagedLine(int Number, LinePlace At, RowState State, string Name)
 {
     private static readonly (string Name, Column Type, Func<StagedLine, object?> Value)[] Columns =
     [
@@ -44,7 +43,7 @@ internal sealed record StagedLine(int Number, LinePlace At, RowState State, stri
     public long CardKey { get; init; }
 
     /// <summary>All of a block, to be written at once.</summary>
-    public static ImportTable Table(int import, IReadOnlyList<StagedLine> lines) => new(
+    internal static ImportTable Table(int import, IReadOnlyList<StagedLine> lines) => new(
         "import_rows", ["import", .. Columns.Select(column => column.Name)], [Int, .. Columns.Select(column => column.Type)], lines.Select(line => (object?[])[import, .. Columns.Select(column => column.Value(line))]));
 
     /// <summary>In place of what stands there.</summary>

@@ -3,21 +3,20 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
 using Procedures.Digests;
-using Procedures.Running;
 using Procedures.Steps;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Mail;
 
 /// <summary>What a list says of a case without reading its state.</summary>
-internal sealed record CaseSummary(CaseId Id, string Number, string SubjectName, string DefinitionVersion, OrganisationId Organisation);
+public sealed record CaseSummary(CaseId Id, string Number, string SubjectName, string DefinitionVersion, OrganisationId Organisation);
 
 /// <summary>An item of a digest with what its words need.</summary>
 /// <param name="Of">step or span; empty for a parked case</param>
-internal sealed record OpenItem(DigestItem Item, CaseSummary Case, string Of, int? WorkItem);
+public sealed record OpenItem(DigestItem Item, CaseSummary Case, string Of, int? WorkItem);
 
 /// <summary>What digests read and write. The reads show nothing to anybody: who is told what, <see cref="DigestBoard"/> decides.</summary>
-internal sealed class DigestStore
+public sealed class DigestStore
 {
     // a span is everybody's who has work in the case now
     private const string Items =
@@ -48,16 +47,16 @@ internal sealed class DigestStore
         on conflict (person, case_id, deadline) do update set consequence = $4, due = $5, told_on = $6
         """, Int, Case, Int, Str, Day, Day);
 
-    private readonly IStore store;
+    private readonly IDatabase database;
 
-    public DigestStore(IStore store) => this.store = store;
+    public DigestStore(IDatabase database) => this.database = database;
 
     /// <summary>Deadlines that are late or fall due until a day, and parked cases, within a unit ("/": everywhere).</summary>
     public async Task<List<OpenItem>> ItemsAsync(string path, DateOnly until, ReferenceData register, DateOnly today, CancellationToken cancel = default)
     {
         var gathering = new Gathering(register, today);
         var end = string.Concat(path.AsSpan(0, path.Length - 1), "0");
-        await store.ReadAsync(cancel, new Query(ReadItems.With(until, path, end), gathering.Add), new Query(ReadParked.With(path, end), gathering.AddParked));
+        await database.ReadAsync(cancel, new Query(ReadItems.With(until, path, end), gathering.Add), new Query(ReadParked.With(path, end), gathering.AddParked));
         return gathering.Found;
     }
 
@@ -65,14 +64,14 @@ internal sealed class DigestStore
     public async Task<List<OpenItem>> OwnItemsAsync(PersonId person, DateOnly until, ReferenceData register, DateOnly today, CancellationToken cancel = default)
     {
         var gathering = new Gathering(register, today);
-        await store.ReadAsync(cancel, new Query(ReadOwn.With(until, person), gathering.Add));
+        await database.ReadAsync(cancel, new Query(ReadOwn.With(until, person), gathering.Add));
         return gathering.Found;
     }
 
     public async Task<Dictionary<CaseId, CaseSummary>> HeadsAsync(IEnumerable<CaseId> cases, CancellationToken cancel = default)
     {
         var heads = new Dictionary<CaseId, CaseSummary>();
-        await store.ReadAsync(cancel, [.. cases.Distinct().Select(id => new Query(ReadHead.With(id), row => heads.Add(id, new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4)))))]);
+        await database.ReadAsync(cancel, [.. cases.Distinct().Select(id => new Query(ReadHead.With(id), row => heads.Add(id, new(row.Case(0), row.Text(1), row.Text(2), row.Text(3), row.Organisation(4)))))]);
         return heads;
     }
 
@@ -80,7 +79,7 @@ internal sealed class DigestStore
     public async Task<(ILookup<PersonId, ToldLine> Told, HashSet<PersonId> Off)> ToldAsync(CancellationToken cancel = default)
     {
         var (told, off) = (new List<(PersonId, ToldLine)>(), new HashSet<PersonId>());
-        await store.ReadAsync(cancel, new Query(ReadTold.With(), row => told.Add(ReadLine(row))), new Query(ReadOff.With(), row => off.Add(row.Person(0))));
+        await database.ReadAsync(cancel, new Query(ReadTold.With(), row => told.Add(ReadLine(row))), new Query(ReadOff.With(), row => off.Add(row.Person(0))));
         return (told.ToLookup(line => line.Item1, line => line.Item2), off);
     }
 
@@ -88,12 +87,12 @@ internal sealed class DigestStore
     public async Task<(List<ToldLine> Told, bool Off, Instant? Queued)> ToldAsync(PersonId person, string key, CancellationToken cancel = default)
     {
         var (told, off, queued) = (new List<ToldLine>(), false, (Instant?)null);
-        await store.ReadAsync(cancel,
+        await database.ReadAsync(cancel,
             new Query(ReadToldTo.With(person), row => told.Add(ReadLine(row).Line)), new Query(ReadIsOff.With(person), _ => off = true), new Query(ReadQueued.With(key), row => queued = row.Instant(0)));
         return (told, off, queued);
     }
 
-    public Task SwitchAsync(PersonId person, bool on, CancellationToken cancel = default) => store.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
+    public Task SwitchAsync(PersonId person, bool on, CancellationToken cancel = default) => database.WriteAsync([(on ? SwitchOn : SwitchOff).With(person)], cancel);
 
     /// <summary>Remembers what somebody was told of a deadline.</summary>
     internal static Call TellOf(PersonId person, ToldLine line) => Tell.With(person, line.Case, line.Deadline, NameOf(line.Consequence), line.Due, line.On);

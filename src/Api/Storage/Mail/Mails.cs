@@ -89,7 +89,7 @@ public sealed record CampaignWeekMail(CaseId Id, string Campaign, DateOnly Day, 
 public sealed record CampaignWeekUnit(OrganisationId Unit, string Name, int Scope, int Done, int Late);
 
 /// <summary>How what a mail says stands in the outbox where no entry says it.</summary>
-internal static class MailJson
+public static class MailJson
 {
     public static string Write(MailModel says) => JsonSerializer.Serialize<object>(says, CaseJson.Options);
 

@@ -7,10 +7,10 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Mail;
 
 /// <summary>A mail that a step called for and that waits for the morning.</summary>
-internal sealed record WaitingMail(OutboxMail Mail, MailSource Source);
+public sealed record WaitingMail(OutboxMail Mail, MailSource Source);
 
 /// <summary>What the mails of mornings read and write: who has work, of what he was told, and what waits in the outbox to be told.</summary>
-internal sealed class MorningStore
+public sealed class MorningStore
 {
     // who can be written to and can open what the mail leads to
     private static readonly Statement ReadReaders = new("select p.id, p.name from persons p where p.email is not null and exists (select 1 from accounts a where a.person = p.id and a.enabled)");
@@ -46,17 +46,17 @@ internal sealed class MorningStore
     private static readonly Statement Gather = new("update outbox set state = 'gathered', message_id = $2 where id = $1 and state = 'gathering'", Long, Str);
     private static readonly Statement Outdate = new("update outbox set state = 'outdated' where id = $1 and state in ('queued', 'gathering')", Long);
 
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly TimeProvider time;
     private readonly DueWorkStore reads;
 
-    public MorningStore(IStore store, TimeProvider time, DueWorkStore reads) => (this.store, this.time, this.reads) = (store, time, reads);
+    public MorningStore(IDatabase database, TimeProvider time, DueWorkStore reads) => (this.database, this.time, this.reads) = (database, time, reads);
 
     /// <summary>People with an address and an account.</summary>
     public async Task<Dictionary<PersonId, string>> ReadersAsync(CancellationToken cancel = default)
     {
         var readers = new Dictionary<PersonId, string>();
-        await store.ReadAsync(cancel, new Query(ReadReaders.With(), row => readers.Add(row.Person(0), row.Text(1))));
+        await database.ReadAsync(cancel, new Query(ReadReaders.With(), row => readers.Add(row.Person(0), row.Text(1))));
         return readers;
     }
 
@@ -64,7 +64,7 @@ internal sealed class MorningStore
     public async Task<ILookup<PersonId, (OrganisationId Place, DateOnly? Due)>> UntoldAsync(CancellationToken cancel = default)
     {
         var untold = new List<(PersonId Person, OrganisationId Place, DateOnly? Due)>();
-        await store.ReadAsync(cancel, new Query(ReadUntold.With(), row => untold.Add((row.Person(0), row.Organisation(1), row.DayOrNull(2)))));
+        await database.ReadAsync(cancel, new Query(ReadUntold.With(), row => untold.Add((row.Person(0), row.Organisation(1), row.DayOrNull(2)))));
         return untold.ToLookup(one => one.Person, one => (one.Place, one.Due));
     }
 
@@ -72,7 +72,7 @@ internal sealed class MorningStore
     public async Task<List<OwnWork>> OwnAsync(PersonId person, CancellationToken cancel = default)
     {
         var own = new List<OwnWork>();
-        await store.ReadAsync(cancel, new Query(ReadOwn.With(person), row => own.Add(new(
+        await database.ReadAsync(cancel, new Query(ReadOwn.With(person), row => own.Add(new(
             row.Case(0), row.Int(1), row.Text(2), row.DayOrNull(3), row.Flag(4), ((Confidentiality)row.Int(5)).IsNeedToKnow(), row.Int(6) == 1, row.InstantOrNull(7)) { ComesRound = row.Int(8) == 1 })));
         return own;
     }
@@ -81,7 +81,7 @@ internal sealed class MorningStore
     public async Task<ILookup<PersonId, WaitingMail>> WaitingAsync(CancellationToken cancel = default)
     {
         var mails = new List<OutboxMail>();
-        await store.ReadAsync(cancel, new Query(ReadWaiting.With(), row => mails.Add(Outbox.Read(row))));
+        await database.ReadAsync(cancel, new Query(ReadWaiting.With(), row => mails.Add(Outbox.Read(row))));
         var sources = await reads.SourcesAsync(mails, cancel);
         return mails.ToLookup(mail => mail.Person, mail => new WaitingMail(mail, sources[mail.Id]));
     }
@@ -90,7 +90,7 @@ internal sealed class MorningStore
     public async Task<ILookup<PersonId, OutboxMail>> UnsentAsync(CancellationToken cancel = default)
     {
         var mails = new List<OutboxMail>();
-        await store.ReadAsync(cancel, new Query(ReadUnsent.With(), row => mails.Add(Outbox.Read(row))));
+        await database.ReadAsync(cancel, new Query(ReadUnsent.With(), row => mails.Add(Outbox.Read(row))));
         return mails.ToLookup(mail => mail.Person);
     }
 
@@ -98,7 +98,7 @@ internal sealed class MorningStore
     public async Task<HashSet<PersonId>> WrittenAsync(IEnumerable<PersonId> people, Func<PersonId, string[]> keys, CancellationToken cancel = default)
     {
         var written = new HashSet<PersonId>();
-        await store.ReadAsync(cancel, [.. people.Select(person => new Query(ReadWritten.With([.. keys(person)]), _ => written.Add(person)))]);
+        await database.ReadAsync(cancel, [.. people.Select(person => new Query(ReadWritten.With([.. keys(person)]), _ => written.Add(person)))]);
         return written;
     }
 
@@ -107,12 +107,12 @@ internal sealed class MorningStore
     {
         var open = new HashSet<(PersonId, CaseId, int)>();
         Query[] queries = [.. tasks.Distinct().Select(task => new Query(ReadIsOpen.With(task.Case, task.Item, task.Person), _ => open.Add(task)))];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return open;
     }
 
     /// <summary>Work that nobody has any more, and deadlines that have ended, need no remembering.</summary>
-    public Task ForgetAsync(CancellationToken cancel = default) => store.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
+    public Task ForgetAsync(CancellationToken cancel = default) => database.WriteAsync([ForgetWork.With(), ForgetLines.With()], cancel);
 
     /// <summary>What one person is written: his mail, what it tells, and what it takes the place of.</summary>
     public sealed record Writing(
@@ -126,7 +126,7 @@ internal sealed class MorningStore
         var (person, real) = (writing.Person, Instant.From(time.GetUtcNow()));
         try
         {
-            await store.WriteAsync(
+            await database.WriteAsync(
             [
                 .. writing.Mails.Select(mail => Queue.With(mail.Key, mail.Kind, mail.Class, person, writing.Name, MailJson.Write(mail.Says), now, real)),
                 .. writing.Mails.SelectMany(mail => mail.Tasks.Select(task => TellWork.With(person, task.Case, task.Item, writing.Day, mail.Key))),

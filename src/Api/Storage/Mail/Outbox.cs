@@ -24,6 +24,9 @@ public sealed record OutboxListing(ImmutableArray<OutboxEnvelope> Items, string?
 /// <summary>The mails that steps called for. Times of trying and sending are real time.</summary>
 public sealed class Outbox
 {
+    private static readonly Statement ReadWritten = new("select 1 from outbox where key = $1 or key = $2 limit 1", Str, Str);
+    private static readonly Statement ReadModel = new("select model from outbox where key = $1", Str);
+    private static readonly Statement CountWaiting = new("select count(*) from outbox where state = 'queued'");
     // longer than the sender holds a batch, even with a server that takes its ten minutes over a mail
     private const long Lease = 15 * 60_000;
     internal const string Columns = "id, key, kind, case_id, class, person, name, address, entry, model, queued_at, attempts, message_id, state, last_answer";
@@ -40,16 +43,16 @@ public sealed class Outbox
         from (select 1) one left join persons p on p.id = $5 where true on conflict (key) do nothing
         """, Str, Str, Case, Int, Int, Str, Str, Long, Long);
 
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly TimeProvider time;
     private readonly Statement claim;
 
-    internal Outbox(IStore store, TimeProvider time)
+    public Outbox(IDatabase database, TimeProvider time)
     {
-        (this.store, this.time) = (store, time);
+        (this.database, this.time) = (database, time);
         claim = new Statement(
             $"""
-            update outbox set due_at = $2, attempts = attempts + 1 where id in (select id from outbox where state = 'queued' and due_at <= $1 order by due_at, id limit $3{store.SkipLocked})
+            update outbox set due_at = $2, attempts = attempts + 1 where id in (select id from outbox where state = 'queued' and due_at <= $1 order by due_at, id limit $3{database.SkipLocked})
             returning {Columns}
             """, Long, Long, Int);
     }
@@ -63,7 +66,7 @@ public sealed class Outbox
     public async Task<ImmutableArray<OutboxMail>> ClaimAsync(int limit, CancellationToken cancel = default)
     {
         var now = Now.Milliseconds;
-        return await store.RunAsync(async session =>
+        return await database.RunAsync(async session =>
         {
             var mails = new List<OutboxMail>();
             await session.ReadAsync(new Query(claim.With(now, now + Lease, limit), row => mails.Add(Read(row))));
@@ -76,7 +79,7 @@ public sealed class Outbox
     public Task AcceptedAsync(long id, string messageId, string answer, CancellationToken cancel = default)
     {
         Measures.MailSent();
-        return store.WriteAsync([Accepted.With(id, messageId, Short(answer), Now)], cancel);
+        return database.WriteAsync([Accepted.With(id, messageId, Short(answer), Now)], cancel);
     }
 
     /// <summary>Not now: it is tried again.</summary>
@@ -84,39 +87,39 @@ public sealed class Outbox
     public Task RetryAsync(long id, string messageId, string answer, Instant nextAt, bool counts = true, CancellationToken cancel = default)
     {
         if (counts) Measures.MailPostponed();
-        return store.WriteAsync([Retry.With(id, messageId, Short(answer), nextAt, counts ? 0 : 1)], cancel);
+        return database.WriteAsync([Retry.With(id, messageId, Short(answer), nextAt, counts ? 0 : 1)], cancel);
     }
 
     /// <summary>The server says that it never will.</summary>
     public Task BouncedAsync(long id, string answer, CancellationToken cancel = default)
     {
         Measures.MailFailed();
-        return store.WriteAsync([End.With(id, OutboxRow.Bounced, Short(answer))], cancel);
+        return database.WriteAsync([End.With(id, OutboxRow.Bounced, Short(answer))], cancel);
     }
 
     /// <summary>Nothing that it says is true any more: nobody gets it.</summary>
-    public Task OutdatedAsync(long id, CancellationToken cancel = default) => store.WriteAsync([End.With(id, OutboxRow.Outdated, null)], cancel);
+    public Task OutdatedAsync(long id, CancellationToken cancel = default) => database.WriteAsync([End.With(id, OutboxRow.Outdated, null)], cancel);
 
     /// <summary>Tried long enough.</summary>
     public Task GivenUpAsync(long id, string answer, CancellationToken cancel = default)
     {
         Measures.MailFailed();
-        return store.WriteAsync([End.With(id, OutboxRow.GivenUp, Short(answer))], cancel);
+        return database.WriteAsync([End.With(id, OutboxRow.GivenUp, Short(answer))], cancel);
     }
 
     /// <summary>There is no mail server: what waits stays where it can be read, on the outbox page. Answers how many.</summary>
-    public async Task<int> KeepAllAsync(CancellationToken cancel = default) => (await store.WriteAsync([KeepAll.With()], cancel))[0];
+    public async Task<int> KeepAllAsync(CancellationToken cancel = default) => (await database.WriteAsync([KeepAll.With()], cancel))[0];
 
     /// <summary>A mail that no step calls for (a digest). The same key is queued once.</summary>
     /// <returns>false when it was queued before</returns>
     public async Task<bool> QueueAsync(string key, string kind, CaseId? @case, Confidentiality @class, PersonId person, string name, string model, Instant queuedAt, CancellationToken cancel = default) =>
-        (await store.WriteAsync([Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now)], cancel))[0] > 0;
+        (await database.WriteAsync([Put.With(key, kind, @case, @class, person, name, model, queuedAt, Now)], cancel))[0] > 0;
 
     /// <summary>Envelopes, newest first; for administrators alone. Mails of secret cases and steps are not among them.</summary>
     public async Task<OutboxListing> ListAsync(ReadScope scope, string? state = null, string? cursor = null, int size = 50, CancellationToken cancel = default)
     {
         if (!scope.Administrator) return new([], null);
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost);
         if (state is not null) rows = rows.Where(row => row.State == state);
         if (Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, out var before)) rows = rows.Where(row => row.Id < before);
@@ -133,7 +136,7 @@ public sealed class Outbox
     public async Task<IReadOnlyDictionary<string, int>> CountsAsync(ReadScope scope, CancellationToken cancel = default)
     {
         if (!scope.Administrator) return new Dictionary<string, int>();
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost).GroupBy(row => row.State).Select(group => new { group.Key, Count = group.Count() })
             .ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
     }
@@ -143,7 +146,7 @@ public sealed class Outbox
     {
         if (!scope.Administrator) return null;
         OutboxMail? mail = null;
-        await store.ReadAsync(cancel, new Query(ById.With(id), row => mail = Read(row)));
+        await database.ReadAsync(cancel, new Query(ById.With(id), row => mail = Read(row)));
         return mail?.Class.IsNeedToKnow() == true && !scope.IsHost ? null : mail;
     }
 
@@ -152,4 +155,13 @@ public sealed class Outbox
     internal static OutboxMail Read(Row row) => new(
         row.Long(0), row.Text(1), row.Text(2), row.CaseOrNull(3), (Confidentiality)row.Int(4), row.Person(5), row.Text(6), row.TextOrNull(7), row.IntOrNull(8), row.TextOrNull(9), row.Instant(10), row.Int(11),
         row.TextOrNull(12), row.Text(13), row.TextOrNull(14));
+
+    /// <summary>Whether a mail with one of these keys was ever queued.</summary>
+    public Task<bool> HasEitherAsync(string key, string otherKey, CancellationToken cancel) => database.AnyAsync(ReadWritten.With(key, otherKey), cancel);
+
+    /// <summary>What the mail with this key is about, as JSON; null when there is none.</summary>
+    public async Task<string?> ModelAsync(string key, CancellationToken cancel) =>
+        (await database.ListAsync(ReadModel.With(key), row => row.TextOrNull(0), cancel)).FirstOrDefault();
+
+    public Task<long> CountWaitingAsync() => database.SingleAsync(CountWaiting.With(), row => row.Long(0));
 }

@@ -5,7 +5,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Storage.Meetings;
 
 /// <summary>The months and quarters for which cells owe a meeting.</summary>
-internal static class MeetingPeriods
+public static class MeetingPeriods
 {
     private const string Grace = "recurring.entry-grace";
 

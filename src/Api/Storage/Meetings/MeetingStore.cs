@@ -11,16 +11,12 @@ using Procedures.Steps;
 namespace Procedures.Api.Storage.Meetings;
 
 /// <summary>The meetings that cells owe for a month or a quarter, through the gate: whoever sees fewer cases is told of fewer.</summary>
-public sealed class MeetingStore
+public sealed class MeetingStore(IDatabase database)
 {
-    private readonly IStore store;
-
-    internal MeetingStore(IStore store) => this.store = store;
-
     /// <summary>One for each cell and period that has a case; who was not concerned after all is left out.</summary>
     public async Task<ImmutableArray<PeriodMeeting>> OfAsync(ReadScope scope, string procedure, IReadOnlyCollection<string> periods, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = await db.CasesVisibleTo(scope).Where(row => row.Procedure == procedure && row.Period != null && periods.Contains(row.Period) && row.Outcome != PeriodEnds.OutOfScope)
             .Select(row => new { row.Organisation, Period = row.Period!, row.Outcome, Sheet = db.Meetings.Where(meeting => meeting.CaseId == row.Id).OrderByDescending(meeting => meeting.Entry).Select(meeting => meeting.Sheet).FirstOrDefault() })
             .ToListAsync(cancel);

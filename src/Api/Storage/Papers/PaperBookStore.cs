@@ -6,28 +6,24 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Papers;
 
 /// <summary>The last numbers that offices used before the program numbered their papers.</summary>
-public sealed class PaperBookStore
+public sealed class PaperBookStore(IDatabase database)
 {
     private static readonly Statement Put = new("insert into paper_books (issuer, series, book, last) values ($1, $2, $3, $4) on conflict (issuer, series, book) do update set last = $4", Int, Str, Int, Int);
     private static readonly Statement Any = new("select 1 from paper_books union all select 1 from papers limit 1");
 
     private static readonly Statement Closed = new("select closed_at from paper_books where issuer = $1 and series = $2 and book = $3", Int, Str, Int);
 
-    private readonly IStore store;
-
-    internal PaperBookStore(IStore store) => this.store = store;
-
     /// <summary>Whether any office has said its last number, or has issued a paper.</summary>
     public async Task<bool> AnyAsync()
     {
         var any = false;
-        await store.ReadAsync(default, new Query(Any.With(), _ => any = true));
+        await database.ReadAsync(default, new Query(Any.With(), _ => any = true));
         return any;
     }
 
     /// <summary>The book of a series that is open on a day, and the last number used in it.</summary>
     /// <param name="term">first day of the committee's term, as the register has it</param>
-    internal static async Task<(PaperBook Book, int Last)> OpenAsync(Func<Query[], Task> read, OrganisationId issuer, string series, DateOnly on, DateOnly? term)
+    public static async Task<(PaperBook Book, int Last)> OpenAsync(Func<Query[], Task> read, OrganisationId issuer, string series, DateOnly on, DateOnly? term)
     {
         int? begun = null;
         await read([new Query(StepStatements.ReadPaperBook.With(issuer, series, PaperBook.Of(on)), row => begun = row.IntOrNull(0))]);
@@ -35,7 +31,7 @@ public sealed class PaperBookStore
         return (book, await LastAsync(read, book));
     }
 
-    internal static async Task<int> LastAsync(Func<Query[], Task> read, PaperBook book)
+    public static async Task<int> LastAsync(Func<Query[], Task> read, PaperBook book)
     {
         var last = 0;
         await read([new Query(StepStatements.ReadLastPaper.With(book.Issuer, book.Series, book.Begins), row => last = row.Int(0))]);
@@ -50,5 +46,5 @@ public sealed class PaperBookStore
         return closed;
     }
 
-    internal static Call Setting(PaperBook book, int last) => Put.With(book.Issuer, book.Series, book.Begins, last);
+    public static Call Setting(PaperBook book, int last) => Put.With(book.Issuer, book.Series, book.Begins, last);
 }

@@ -9,7 +9,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Papers;
 
 /// <summary>The books of papers as their keeping reads and writes them. Whatever a case does with a number stands in its own commit.</summary>
-internal static class PaperLedgerStore
+public static class PaperLedgerStore
 {
     private static readonly Statement ReadNumbers = new(
         """

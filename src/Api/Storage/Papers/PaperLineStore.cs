@@ -16,7 +16,7 @@ namespace Procedures.Api.Storage.Papers;
 /// <summary>What a reader of a book looks for.</summary>
 /// <param name="State">one of <see cref="PaperStates"/></param>
 /// <param name="First">papers of this day and later</param>
-internal sealed record PaperFilter(string? State = null, string? Query = null, DateOnly? First = null, DateOnly? Last = null)
+public sealed record PaperFilter(string? State = null, string? Query = null, DateOnly? First = null, DateOnly? Last = null)
 {
     public bool IsAny => State is null && string.IsNullOrWhiteSpace(Query) && First is null && Last is null;
 }
@@ -24,17 +24,17 @@ internal sealed record PaperFilter(string? State = null, string? Query = null, D
 /// <summary>A number of a register as somebody may read it.</summary>
 /// <param name="Case">the case that issued it, where he may open it</param>
 /// <param name="IsRestricted">only a circle may know what stands there: neither its day nor its state is told</param>
-internal sealed record BookLine(PaperRow Row, (CaseId Id, string Number)? Case, bool IsRestricted)
+public sealed record BookLine(PaperRow Row, (CaseId Id, string Number)? Case, bool IsRestricted)
 {
     /// <summary>The scan of the signed paper: its name and what proves that it is the same.</summary>
     public (string Name, string Sha256)? Scan { get; init; }
 }
 
 /// <summary>A paper of a case of which its register does not say yet what it is.</summary>
-internal sealed record UnsummarisedPaper(PaperBook Book, string Number, int Serial, CaseId Case, string Code, string Step);
+public sealed record UnsummarisedPaper(PaperBook Book, string Number, int Serial, CaseId Case, string Code, string Step);
 
 /// <summary>Registers of papers for lists, each by its numbers.</summary>
-internal sealed class PaperLineStore(IStore store, ReferenceDataCache register)
+public sealed class PaperLineStore(IDatabase database, ReferenceDataCache register)
 {
     private const int Block = 500;
 
@@ -49,14 +49,14 @@ internal sealed class PaperLineStore(IStore store, ReferenceDataCache register)
     public async Task<IReadOnlyDictionary<PaperBook, long>> BooksAsync(OrganisationId issuer, CancellationToken cancel = default)
     {
         var books = new Dictionary<PaperBook, long>();
-        await store.ReadAsync(cancel, new Query(ReadBooks.With(issuer), row => books[new(issuer, row.Text(0), row.Int(1))] = books.GetValueOrDefault(new(issuer, row.Text(0), row.Int(1))) + row.Long(2)));
+        await database.ReadAsync(cancel, new Query(ReadBooks.With(issuer), row => books[new(issuer, row.Text(0), row.Int(1))] = books.GetValueOrDefault(new(issuer, row.Text(0), row.Int(1))) + row.Long(2)));
         return books;
     }
 
     /// <summary>Those of some organisations that have numbered papers.</summary>
     public async Task<HashSet<OrganisationId>> IssuersAsync(OrganisationId[] among, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return [.. await db.Papers.Where(row => among.Contains(row.Issuer)).Select(row => row.Issuer).Distinct().ToListAsync(cancel)];
     }
 
@@ -65,7 +65,7 @@ internal sealed class PaperLineStore(IStore store, ReferenceDataCache register)
     public async Task<List<UnsummarisedPaper>> UntoldAsync(PaperBook book, int below, int count, CancellationToken cancel = default)
     {
         var untold = new List<UnsummarisedPaper>();
-        await store.ReadAsync(cancel, new Query(ReadUntold.With(book.Issuer, book.Series, book.Begins, below, count), row => untold.Add(new(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)))));
+        await database.ReadAsync(cancel, new Query(ReadUntold.With(book.Issuer, book.Series, book.Begins, below, count), row => untold.Add(new(book, row.Text(0), row.Int(4), row.Case(1), row.Text(2), row.Text(3)))));
         return untold;
     }
 
@@ -94,7 +94,7 @@ internal sealed class PaperLineStore(IStore store, ReferenceDataCache register)
 
     private async Task<ImmutableArray<BookLine>> ReadAsync(ReadScope scope, PaperBook book, PaperFilter filter, (int Serial, string Number)? after, bool descending, int count, CancellationToken cancel)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = db.Papers.Where(row => row.Issuer == book.Issuer && row.Series == book.Series && row.Book == book.Begins);
         rows = filter.State switch
         {
@@ -120,7 +120,7 @@ internal sealed class PaperLineStore(IStore store, ReferenceDataCache register)
     /// <summary>A single number with what is known of its case; null: nobody has given it.</summary>
     public async Task<BookLine?> FindAsync(ReadScope scope, PaperBook book, string number, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var found = await db.Papers.FirstOrDefaultAsync(row => row.Issuer == book.Issuer && row.Series == book.Series && row.Book == book.Begins && row.Number == number, cancel);
         return found is null ? null : (await WithCasesAsync(db, scope, [found], cancel))[0];
     }

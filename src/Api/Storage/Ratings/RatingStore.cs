@@ -12,15 +12,15 @@ namespace Procedures.Api.Storage.Ratings;
 
 /// <summary>A rating as the register has it, where it was decided.</summary>
 /// <param name="Grade">or why there is none</param>
-internal sealed record StoredRating(long Id, PersonId? Person, OrganisationId Place, string Name, string Object, string Grade, decimal? Points, string? DecisionNo, DateOnly? DecidedOn, bool IsUnderReview);
+public sealed record StoredRating(long Id, PersonId? Person, OrganisationId Place, string Name, string Object, string Grade, decimal? Points, string? DecisionNo, DateOnly? DecidedOn, bool IsUnderReview);
 
 /// <summary>A row about somebody's rating, whether or not it still counts.</summary>
 /// <param name="Grade">or why there is none</param>
 /// <param name="Cause">what wrote it: a case with its entry, an act, an import</param>
-internal sealed record NotedRating(int Year, string Object, string Grade, bool NotRated, string? Self, string? Cell, string? How, decimal? Points, string? DecisionNo, DateOnly? DecidedOn, string? State, DateOnly RecordedOn, string Cause);
+public sealed record NotedRating(int Year, string Object, string Grade, bool NotRated, string? Self, string? Cell, string? How, decimal? Points, string? DecisionNo, DateOnly? DecidedOn, string? State, DateOnly RecordedOn, string Cause);
 
 /// <summary>Ratings of the register, counted once for everybody until the next record is written. What counts no more, or was replaced, is nowhere among them.</summary>
-internal sealed class RatingStore(IStore store)
+public sealed class RatingStore(IDatabase database)
 {
     // units that move, and imports that are taken back, change rows without writing a new one
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
@@ -64,10 +64,10 @@ internal sealed class RatingStore(IStore store)
     public async Task<ImmutableArray<(string Path, RatingCount Count)>> OfAsync(int year, CancellationToken cancel = default)
     {
         var last = 0L;
-        await store.ReadAsync(cancel, new Query(ReadLast.With(), row => last = row.Long(0)));
+        await database.ReadAsync(cancel, new Query(ReadLast.With(), row => last = row.Long(0)));
         if (kept.TryGetValue(year, out var known) && known.Last == last && Stopwatch.GetElapsedTime(known.At) < Longest) return known.Counts;
         var counts = ImmutableArray.CreateBuilder<(string, RatingCount)>();
-        await store.ReadAsync(cancel, new Query(ReadCounts.With(year), row =>
+        await database.ReadAsync(cancel, new Query(ReadCounts.With(year), row =>
         {
             if (PlaceIn(row.Text(0)) is { } place) counts.Add((row.Text(0), new(place, row.Text(1), row.Text(2), (int)row.Long(3), (int)row.Long(4))));
         }));
@@ -82,7 +82,7 @@ internal sealed class RatingStore(IStore store)
     public async Task<List<StoredRating>> AtAsync(int year, string path, string @object, string? grade, bool underReview, long after, int count, CancellationToken cancel = default)
     {
         var ratings = new List<StoredRating>();
-        await store.ReadAsync(cancel, new Query(ReadPlace.With(year, @object, grade, underReview, path, after, count), row => ratings.Add(Rating(row))));
+        await database.ReadAsync(cancel, new Query(ReadPlace.With(year, @object, grade, underReview, path, after, count), row => ratings.Add(Rating(row))));
         return ratings;
     }
 
@@ -91,7 +91,7 @@ internal sealed class RatingStore(IStore store)
     {
         var ratings = new List<(string Path, StoredRating Rating)>();
         Query[] queries = [.. ReadPlaces.Of(paths, row => ratings.Add((row.Text(8), Rating(row))), year, @object, grade, underReview)];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return ratings.OrderBy(one => one.Rating.Id).ToLookup(one => one.Path, one => one.Rating);
     }
 
@@ -106,7 +106,7 @@ internal sealed class RatingStore(IStore store)
     public async Task<List<(string Group, string Grade, bool IsRaised)>> InGroupsAsync(int year, string @object, string path, CancellationToken cancel = default)
     {
         var rated = new List<(string, string, bool)>();
-        await store.ReadAsync(cancel, new Query(ReadGroups.With(year, @object, path, SubCaseStore.EndOf(path)), row =>
+        await database.ReadAsync(cancel, new Query(ReadGroups.With(year, @object, path, SubCaseStore.EndOf(path)), row =>
         {
             using var data = JsonDocument.Parse(row.Text(1));
             if (Value.At(data.RootElement, "group").Print() is { Length: > 0 } group) rated.Add((group, row.Text(0), Value.At(data.RootElement, "how").Print() == "review"));
@@ -132,7 +132,7 @@ internal sealed class RatingStore(IStore store)
                 if (Value.At(data.RootElement, "kind").Print() == "five-years") awards[row.Person(0)] = Math.Max(row.Int(1), awards.GetValueOrDefault(row.Person(0)));
             }),
         ];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         var rated = years.OrderBy(one => one.Year.Year).ThenBy(one => one.Id).ToLookup(one => one.Person, one => one.Year);
         return asked.ToDictionary(person => person, person => (rated[person].ToList(), awards.TryGetValue(person, out var last) ? last : (int?)null));
     }
@@ -141,7 +141,7 @@ internal sealed class RatingStore(IStore store)
     public async Task<List<NotedRating>> OfPersonAsync(PersonId person, CancellationToken cancel = default)
     {
         var noted = new List<NotedRating>();
-        await store.ReadAsync(cancel, new Query(ReadPerson.With(person), row =>
+        await database.ReadAsync(cancel, new Query(ReadPerson.With(person), row =>
         {
             using var data = JsonDocument.Parse(row.Text(3));
             string? Word(string name) => Value.At(data.RootElement, name).Print() is { Length: > 0 } word ? word : null;

@@ -23,19 +23,14 @@ public sealed record RegisterSeed(
 }
 
 /// <summary>Writes a whole register at once: one transaction, COPY on PostgreSQL.</summary>
-public sealed class BulkRegister
+public sealed class BulkRegister(IDatabase database, ReferenceDataCache register)
 {
     private static readonly Statement AnyOrganisation = new("select 1 from organisations limit 1");
-
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-
-    internal BulkRegister(IStore store, ReferenceDataCache register) => (this.store, this.register) = (store, register);
 
     public async Task<bool> IsEmptyAsync(CancellationToken cancel = default)
     {
         var any = false;
-        await store.ReadAsync(cancel, new Query(AnyOrganisation.With(), _ => any = true));
+        await database.ReadAsync(cancel, new Query(AnyOrganisation.With(), _ => any = true));
         return !any;
     }
 
@@ -45,7 +40,7 @@ public sealed class BulkRegister
         var directory = new OrganisationDirectory(0, seed.Organisations, seed.Positions, seed.Absences, seed.BodyMembers);
         var paths = seed.Organisations.ToDictionary(one => one.Id, one => directory.PathAt(one.Id, seed.Today));
         var emails = seed.Accounts.Where(account => account.Email is not null).DistinctBy(account => account.Person).ToDictionary(account => account.Person, account => account.Email);
-        await store.ImportAsync(
+        await database.ImportAsync(
         [
             new("organisations", ["id", "code", "name", "name_en", "search", "area", "founded", "dissolved", "kind", "place", "symbol", "term_from", "term_name", "provisional_code", "successor"],
                 [Int, Str, Str, Str, Str, Str, Day, Day, Str, Str, Str, Day, Str, Flag, Int],
@@ -83,8 +78,8 @@ public sealed class BulkRegister
             new("accounts", ["user_name", "password_hash", "person", "enabled", "place"], [Str, Str, Int, Flag, Int],
                 seed.Accounts.Select((one, index) => new object?[] { AccountStore.Key(one.UserName), one.PasswordHash, one.Person, true, index + 1 })),
         ], cancel);
-        await store.MeasureAsync(cancel);
-        await store.WriteAsync([DefinitionStore.MoveVersion.With()], cancel);
+        await database.MeasureAsync(cancel);
+        await database.WriteAsync([DefinitionStore.MoveVersion.With()], cancel);
         await register.RefreshAsync(cancel);
     }
 

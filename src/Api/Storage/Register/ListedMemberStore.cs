@@ -9,11 +9,13 @@ namespace Procedures.Api.Storage.Register;
 
 /// <summary>Somebody as lists tell of him.</summary>
 /// <param name="Card">the number of his card</param>
-internal sealed record ListedMemberRow(MemberRecord Record, string? Card, string? Email);
+public sealed record ListedMemberRow(MemberRecord Record, string? Card, string? Email);
 
 /// <summary>Reads what the register says of many people on a day.</summary>
-internal sealed class ListedMemberStore(IStore store)
+public sealed class ListedMemberStore(IDatabase database)
 {
+    /// <summary>So many people are read by one query.</summary>
+    public const int MostAtOnce = ManyStatement.Most;
     private static readonly ManyStatement Histories = new("select record, valid_from, valid_to, recorded_at, cause from member_rows where person in ($keys) order by person, id", Int);
     private static readonly ManyStatement Cards = new($"select person, number from records where kind = '{RecordRow.Card}' and state is null and person in ($keys) order by id", Int);
     private static readonly ManyStatement Emails = new("select id, email from persons where email is not null and id in ($keys)", Int);
@@ -33,7 +35,7 @@ internal sealed class ListedMemberStore(IStore store)
             }),
             .. Cards.Of(people, row => cards[row.Person(0)] = row.TextOrNull(1)), .. Emails.Of(people, row => emails[row.Person(0)] = row.Text(1)),
         ];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         if (history.Count > 0) Told();
         return [.. people.Where(records.ContainsKey).Select(person => new ListedMemberRow(records[person], cards.GetValueOrDefault(person), emails.GetValueOrDefault(person)))];
 

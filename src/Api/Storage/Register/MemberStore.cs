@@ -31,17 +31,17 @@ public sealed class MemberStore
     private static readonly Statement CountByCell = new(
         $"select cell, sum(case when state = '{MemberStates.Official}' then 1 else 0 end), sum(case when state = '{MemberStates.Probationary}' then 1 else 0 end) from persons where state in ('{MemberStates.Official}', '{MemberStates.Probationary}') group by cell");
 
-    private readonly IStore store;
+    private readonly IDatabase database;
     private readonly ReferenceDataCache register;
     private readonly CaseClock clock;
     private readonly SealedCursor cursors;
 
-    internal MemberStore(IStore store, ReferenceDataCache register, CaseClock clock, IDataProtectionProvider? protection = null) => (this.store, this.register, this.clock, cursors) = (store, register, clock, new(protection));
+    public MemberStore(IDatabase database, ReferenceDataCache register, CaseClock clock, IDataProtectionProvider? protection = null) => (this.database, this.register, this.clock, cursors) = (database, register, clock, new(protection));
 
     /// <summary>Whether the register has come to count others in a cell's vote than were counted on its day.</summary>
     public async Task<bool> HasBaseChangedAsync(OrganisationId cell, DateOnly on, IReadOnlyCollection<PersonId> counted, IReadOnlyCollection<PersonId> excluded, CancellationToken cancel = default)
     {
-        var roll = (ImmutableArray<RollMember>)(await new FactLoader(queries => store.ReadAsync(cancel, queries), clock.Now).LoadAsync(new RollFact(cell, on)))!;
+        var roll = (ImmutableArray<RollMember>)(await new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now).LoadAsync(new RollFact(cell, on)))!;
         return VoteBase.HasChanged(WhoCounts.By(register.Current.Rules.At("vote.base.cell", on, register.Current.Province)), counted, excluded, roll, on);
     }
 
@@ -49,7 +49,7 @@ public sealed class MemberStore
     public async Task<DateOnly?> UnratifiedAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         DateOnly? since = null;
-        await store.ReadAsync(cancel, new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
+        await database.ReadAsync(cancel, new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
         {
             // the latest comes last
             using var congress = JsonDocument.Parse(row.Text(3));
@@ -62,7 +62,7 @@ public sealed class MemberStore
     public async Task<int?> SeatsAsync(OrganisationId organisation, CancellationToken cancel = default)
     {
         int? seats = null;
-        await store.ReadAsync(cancel, new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
+        await database.ReadAsync(cancel, new Query(StepStatements.ReadRecordsOfPlace.With(organisation, RecordKinds.Congress), row =>
         {
             using var congress = JsonDocument.Parse(row.Text(3));
             seats = Value.At(congress.RootElement, "seats").Whole;
@@ -73,7 +73,7 @@ public sealed class MemberStore
     /// <summary>By given name, as <see cref="NameOrder"/> says. Members, unless another state is asked for.</summary>
     public async Task<MemberListing> ListAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = Found(db, scope, filter);
         if (cursors.Read(filter.Cursor, 2) is [var name, var number] && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var shown))
         {
@@ -91,14 +91,14 @@ public sealed class MemberStore
     /// <summary>All whom a filter finds, in the order of the list.</summary>
     public async Task<PersonId[]> AllAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await Found(db, scope, filter).OrderBy(row => row.Sorted).ThenBy(row => row.Id).Select(row => row.Id).ToArrayAsync(cancel);
     }
 
     /// <summary>How many a filter finds.</summary>
     public async Task<int> CountAsync(ReadScope scope, MemberFilter filter, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await Found(db, scope, filter).CountAsync(cancel);
     }
 
@@ -134,7 +134,7 @@ public sealed class MemberStore
         var causes = history.Select(row => row.Cause).Distinct().Select(cause => (Cause: cause, Case: RegisterRows.CaseOf(cause))).Where(one => one.Case is not null).ToLookup(one => one.Case!.Value, one => one.Cause);
         if (causes.Count == 0 || scope.IsHost) return [];
         CaseId[] ids = [.. causes.Select(of => of.Key)];
-        await using var db = store.Open();
+        await using var db = database.Open();
         var known = Gate.Circle(db, scope);
         return [.. (await db.Cases.Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !known.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)).SelectMany(id => causes[id])];
     }
@@ -143,7 +143,7 @@ public sealed class MemberStore
     public async Task<ImmutableArray<(OrganisationId Cell, int Official, int Probationary)>> CountsAsync(CancellationToken cancel = default)
     {
         var counts = ImmutableArray.CreateBuilder<(OrganisationId, int, int)>();
-        await store.ReadAsync(cancel, new Query(CountByCell.With(), row => counts.Add((row.Organisation(0), row.Int(1), row.Int(2)))));
+        await database.ReadAsync(cancel, new Query(CountByCell.With(), row => counts.Add((row.Organisation(0), row.Int(1), row.Int(2)))));
         return counts.ToImmutable();
     }
 
@@ -152,7 +152,7 @@ public sealed class MemberStore
     {
         var directory = register.Current.Directory;
         if (directory.Find(organisation) is null) return 0;
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await db.Persons.Where(Gate.Within<PersonRow>(directory.PathAt(organisation, clock.Today), row => row.UnitPath))
             .CountAsync(row => row.State == MemberStates.Official || row.State == MemberStates.Probationary, cancel);
     }
@@ -172,7 +172,7 @@ public sealed class MemberStore
     public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(IReadOnlyCollection<PersonId> people, Instant? knownAt = null, CancellationToken cancel = default)
     {
         if (people.Count == 0) return ImmutableDictionary<PersonId, string>.Empty;
-        await using var db = store.Open();
+        await using var db = database.Open();
         var names = await db.Persons.Where(row => people.Contains(row.Id)).Select(row => new { row.Id, row.Name }).ToDictionaryAsync(row => row.Id, row => row.Name, cancel);
         if (knownAt is not { } then) return names;
         var rows = await db.MemberRows.Where(row => people.Contains(row.Person)).OrderBy(row => row.Id).Select(row => new { row.Person, row.RecordedAt, row.Record }).ToListAsync(cancel);
@@ -184,7 +184,7 @@ public sealed class MemberStore
     public async Task<IReadOnlyDictionary<PersonId, string>> NamesAsync(ReadScope scope, IReadOnlyCollection<PersonId> people, CancellationToken cancel = default)
     {
         if (people.Count == 0) return ImmutableDictionary<PersonId, string>.Empty;
-        await using var db = store.Open();
+        await using var db = database.Open();
         var found = await db.Persons.Where(row => people.Contains(row.Id)).Select(row => new { row.Id, row.Name, row.UnitPath }).ToListAsync(cancel);
         return found.Where(row => scope.IsHost || scope.Covers(row.UnitPath)).ToDictionary(row => row.Id, row => row.Name);
     }
@@ -192,12 +192,12 @@ public sealed class MemberStore
     /// <summary>For the daily job: whose probation ends by a day, earliest first.</summary>
     public async Task<ImmutableArray<MemberListRow>> ProbationersAsync(DateOnly until, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = await db.Persons.Where(row => row.State == MemberStates.Probationary && row.ProbationEnd <= until).OrderBy(row => row.ProbationEnd).ThenBy(row => row.Id)
             .Select(row => new MemberListRow(row.Id, row.Name, row.BirthDate, row.State, row.Cell, row.JoinDate, row.ProbationEnd, row.BirthKnown, row.JoinKnown)).ToListAsync(cancel);
         return [.. rows];
     }
 
     private async Task<List<MemberRow>> HistoryAsync(PersonId person, CancellationToken cancel) =>
-        await new FactLoader(queries => store.ReadAsync(cancel, queries), clock.Now).HistoryAsync(person);
+        await new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now).HistoryAsync(person);
 }

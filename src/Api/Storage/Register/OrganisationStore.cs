@@ -7,16 +7,12 @@ using Procedures.Api.Storage.Secrecy;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>Finds organisations by name or code; the tree itself is in memory (<see cref="ReferenceData.Directory"/>).</summary>
-public sealed class OrganisationStore
+public sealed class OrganisationStore(IDatabase database)
 {
-    private readonly IStore store;
-
-    internal OrganisationStore(IStore store) => this.store = store;
-
     /// <summary>The ids of the first that fit, in the order of their codes: the tree from above.</summary>
     public async Task<ImmutableArray<OrganisationId>> SearchAsync(string query, int limit = 50, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return [.. await db.Organisations.Matching(query, row => row.Search).OrderBy(row => row.Code).Take(Cursor.Size(limit)).Select(row => row.Id).ToListAsync(cancel)];
     }
 }

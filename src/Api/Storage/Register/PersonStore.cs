@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Microsoft.EntityFrameworkCore;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
@@ -6,8 +7,8 @@ using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Register;
 
-/// <summary>People as a simulation needs them: the whole history of a cell's members, of single persons, and who can sign in. Nothing of it is shown as it is.</summary>
-internal sealed class PersonStore(IStore store)
+/// <summary>Names and histories of people, and who can sign in. The caller decides who may see them.</summary>
+public sealed class PersonStore(IDatabase database)
 {
     private static readonly Statement OfCell = new(
         "select record, valid_from, valid_to, recorded_at, cause from member_rows where person in (select person from member_rows where organisation = $1) order by id", Int);
@@ -18,17 +19,23 @@ internal sealed class PersonStore(IStore store)
         var rows = new List<MemberRow>();
         var found = new HashSet<PersonId>();
         Query[] ofCells = [.. cells.Select(cell => new Query(OfCell.With(cell), row => rows.Add(MemberJson.Read(row))))];
-        if (ofCells.Length > 0) await store.ReadAsync(cancel, ofCells);
+        if (ofCells.Length > 0) await database.ReadAsync(cancel, ofCells);
         found.UnionWith(rows.Select(row => row.Person));
         Query[] single = [.. persons.Where(person => !found.Contains(person)).Distinct().Select(person => new Query(StepStatements.ReadHistory.With(person), row => rows.Add(MemberJson.Read(row))))];
-        if (single.Length > 0) await store.ReadAsync(cancel, single);
+        if (single.Length > 0) await database.ReadAsync(cancel, single);
         return [.. rows];
     }
 
     public async Task<IReadOnlyDictionary<PersonId, string>> AccountsAsync(CancellationToken cancel)
     {
         var names = new Dictionary<PersonId, string>();
-        await store.ReadAsync(cancel, new Query(WithAccount.With(), row => names.TryAdd(row.Person(0), row.Text(1))));
+        await database.ReadAsync(cancel, new Query(WithAccount.With(), row => names.TryAdd(row.Person(0), row.Text(1))));
         return names;
+    }
+
+    public async Task<Dictionary<PersonId, string>> NamesAsync(PersonId[] people, CancellationToken cancel)
+    {
+        await using var db = database.Open();
+        return await db.Persons.Where(person => people.Contains(person.Id)).ToDictionaryAsync(person => person.Id, person => person.Name, cancel);
     }
 }

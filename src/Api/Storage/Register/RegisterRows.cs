@@ -7,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>How a change of the register becomes rows, for whoever makes one: one by one by hand, or many by a list.</summary>
-internal static class RegisterRows
+public static class RegisterRows
 {
     private static readonly Statement PutOrganisation = new(
         """

@@ -7,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Register;
 
 /// <summary>After a reorganisation: the ways of cases, work and people follow the tree as it stands today. What was decided is left alone.</summary>
-public sealed class UnitPathStore
+public sealed class UnitPathStore(IDatabase database, ReferenceDataCache register)
 {
     // a way ends with the organisation itself: only whose way does not lead there as it did has to be looked for
     private static readonly Statement OfCases = new("select distinct unit_path from cases");
@@ -23,11 +23,6 @@ public sealed class UnitPathStore
 
     private static readonly Statement MoveRecords = new("update records set unit_path = $2 where unit_path <> $2 and (organisation = $1 or person in (select id from persons where cell = $1))", Int, Str);
 
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-
-    internal UnitPathStore(IStore store, ReferenceDataCache register) => (this.store, this.register) = (store, register);
-
     /// <returns>how many organisations lay elsewhere</returns>
     public async Task<int> RewriteAsync(DateOnly today, CancellationToken cancel = default)
     {
@@ -36,20 +31,20 @@ public sealed class UnitPathStore
         foreach (var moved in cases)
         {
             var path = directory.PathAt(moved, today);
-            await store.WriteAsync([MoveCases.With(moved, path), MoveWork.With(moved, path), MoveDeadlines.With(moved, path)], cancel);
+            await database.WriteAsync([MoveCases.With(moved, path), MoveWork.With(moved, path), MoveDeadlines.With(moved, path)], cancel);
         }
         await MoveSubCasesAsync(directory, today, cancel);
-        foreach (var moved in persons) await store.WriteAsync([MovePersons.With(moved, directory.PathAt(moved, today)), MoveRecords.With(moved, directory.PathAt(moved, today))], cancel);
+        foreach (var moved in persons) await database.WriteAsync([MovePersons.With(moved, directory.PathAt(moved, today)), MoveRecords.With(moved, directory.PathAt(moved, today))], cancel);
         return cases.Union(persons).Count();
 
         async Task<HashSet<OrganisationId>> MovedAsync(Statement ways, Statement on)
         {
             var (old, moved) = (new List<string>(), new HashSet<OrganisationId>());
-            await store.ReadAsync(cancel, new Query(ways.With(), row =>
+            await database.ReadAsync(cancel, new Query(ways.With(), row =>
             {
                 if (!Leads(row.Text(0))) old.Add(row.Text(0));
             }));
-            foreach (var way in old) await store.ReadAsync(cancel, new Query(on.With(way), row => moved.Add(row.Organisation(0))));
+            foreach (var way in old) await database.ReadAsync(cancel, new Query(on.With(way), row => moved.Add(row.Organisation(0))));
             moved.RemoveWhere(id => directory.Find(id) is null);
             return moved;
         }
@@ -64,7 +59,7 @@ public sealed class UnitPathStore
     private async Task MoveSubCasesAsync(OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
     {
         var moved = new List<(CaseId Campaign, string From, OrganisationId Organisation)>();
-        await store.ReadAsync(cancel, new Query(OfSubCases.With(), row =>
+        await database.ReadAsync(cancel, new Query(OfSubCases.With(), row =>
         {
             var from = row.Text(1);
             if (EndOf(from) is { } id && directory.Find(id) is not null && directory.PathAt(id, today) != from) moved.Add((row.Case(0), from, id));
@@ -73,7 +68,7 @@ public sealed class UnitPathStore
         {
             var to = directory.PathAt(organisation, today);
             // some of its rows may be there already: they are counted anew with the others
-            await store.WriteAsync(
+            await database.WriteAsync(
             [
                 SubCaseStatements.HoldUnit.With(campaign, from), SubCaseStatements.HoldUnit.With(campaign, to), SubCaseStatements.UncountUnit.With(campaign, from), SubCaseStatements.UncountUnit.With(campaign, to),
                 SubCaseStatements.MoveUnit.With(campaign, from, to, directory.Place(Places.Grassroots, organisation, today) ?? organisation), SubCaseStatements.CountUnit.With(campaign, to),

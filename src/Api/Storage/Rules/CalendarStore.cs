@@ -29,7 +29,7 @@ public sealed record DeadlineMove(
 public sealed record CalendarChange(string Id, OrganisationId? Organisation, DateOnly Day, Text Words, string Reason, string Name, Instant At, int Total, int Recounted, bool IsDone);
 
 /// <summary>The days entered over the calendar files, and what they move.</summary>
-internal sealed class CalendarStore
+public sealed class CalendarStore
 {
     private const string ChangeColumns = "id, organisation, day, vi, en, reason, name, at, total, recounted, state";
 
@@ -57,16 +57,16 @@ internal sealed class CalendarStore
     private static readonly Statement ReadChange = new($"select {ChangeColumns} from calendar_changes where id = $1", Str);
     private static readonly Statement ReadEntry = new("select kind, vi, en, document_type, issuer, number, document_date, state, reason, source from calendar_days where organisation = $1 and day = $2", Int, Day);
 
-    private readonly IStore store;
+    private readonly IDatabase database;
 
-    public CalendarStore(IStore store) => this.store = store;
+    public CalendarStore(IDatabase database) => this.database = database;
 
     /// <summary>The deadlines that count over a day in a unit and for which the calendars give another due day than their row has, the earliest first.</summary>
     public async Task<List<DeadlineMove>> MovesAsync(OrganisationId? organisation, DateOnly day, Calendars calendars, OrganisationDirectory tree, DateOnly today, CancellationToken cancel = default)
     {
         var moves = new List<DeadlineMove>();
         var path = organisation is { } unit && tree.Find(unit) is not null ? tree.PathAt(unit, today) : "/";
-        await store.ReadAsync(cancel, new Query(ReadCounting.With(day, path, string.Concat(path.AsSpan(0, path.Length - 1), "0")), row =>
+        await database.ReadAsync(cancel, new Query(ReadCounting.With(day, path, string.Concat(path.AsSpan(0, path.Length - 1), "0")), row =>
         {
             var place = row.Organisation(11);
             var (from, to) = (row.Day(5), DeadlineArithmetic.Due(row.Day(4), row.Int(6), row.Int(7), calendars.Of(place, tree, today)));
@@ -85,7 +85,7 @@ internal sealed class CalendarStore
                 entry.DocumentType, entry.Issuer, entry.Number, entry.DocumentDate, entry.Reason)
             : removes ? PutDay.With(organisation, change.Day, CalendarDayRow.Removed, "", "", "", nameof(Confidence.Confirmed), null, null, null, null, change.Reason)
             : DropDay.With(organisation, change.Day);
-        return store.WriteAsync(
+        return database.WriteAsync(
         [
             day, DefinitionStore.MoveVersion.With(),
             AddChange.With(change.Id, organisation, change.Day, change.Words.Vi, change.Words.En, change.Reason, person, change.Name, change.At, change.Total),
@@ -93,7 +93,7 @@ internal sealed class CalendarStore
     }
 
     /// <param name="left">cases that still have to be recounted</param>
-    public Task ProgressAsync(string id, int left, bool done, CancellationToken cancel = default) => store.WriteAsync([Progress.With(id, left, done ? CalendarChangeRow.Done : CalendarChangeRow.Running)], cancel);
+    public Task ProgressAsync(string id, int left, bool done, CancellationToken cancel = default) => database.WriteAsync([Progress.With(id, left, done ? CalendarChangeRow.Done : CalendarChangeRow.Running)], cancel);
 
     /// <summary>The latest changes.</summary>
     public Task<ImmutableArray<CalendarChange>> ChangesAsync(CancellationToken cancel = default) => ListAsync(ReadChanges.With(), cancel);
@@ -106,7 +106,7 @@ internal sealed class CalendarStore
     public async Task<CalendarEntry?> EntryAsync(OrganisationId? organisation, DateOnly day, CancellationToken cancel = default)
     {
         CalendarEntry? entry = null;
-        await store.ReadAsync(cancel, new Query(ReadEntry.With(organisation?.Value ?? 0, day), row =>
+        await database.ReadAsync(cancel, new Query(ReadEntry.With(organisation?.Value ?? 0, day), row =>
         {
             if (row.Text(0) != CalendarDayRow.Removed)
                 entry = new(organisation, day, row.Text(0) == CalendarDayRow.Working ? DayKind.Working : DayKind.Off, row.Text(1), row.Text(2), row.TextOrNull(3) ?? "", row.TextOrNull(4) ?? "", row.TextOrNull(5) ?? "",
@@ -118,7 +118,7 @@ internal sealed class CalendarStore
     private async Task<ImmutableArray<CalendarChange>> ListAsync(Call call, CancellationToken cancel)
     {
         var changes = ImmutableArray.CreateBuilder<CalendarChange>();
-        await store.ReadAsync(cancel, new Query(call, row => changes.Add(new(
+        await database.ReadAsync(cancel, new Query(call, row => changes.Add(new(
             row.Text(0), row.Int(1) == 0 ? null : row.Organisation(1), row.Day(2), new Text(row.Text(3), row.Text(4)), row.Text(5), row.Text(6), row.Instant(7), row.Int(8), row.Int(9), row.Text(10) == CalendarChangeRow.Done))));
         return changes.ToImmutable();
     }

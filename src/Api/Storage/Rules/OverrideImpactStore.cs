@@ -14,17 +14,17 @@ namespace Procedures.Api.Storage.Rules;
 
 /// <summary>An open case that something entered by the office reaches.</summary>
 /// <param name="Step">the step that waits there and uses it; null: it comes later, or was done before</param>
-internal sealed record ReachedCase(CaseId Id, string Number, string Procedure, string SubjectName, OrganisationId Organisation, string? Step);
+public sealed record ReachedCase(CaseId Id, string Number, string Procedure, string SubjectName, OrganisationId Organisation, string? Step);
 
 /// <summary>The open cases and deadlines that a change of what the office keeps would touch.</summary>
-internal sealed class OverrideImpactStore(IStore store, CaseStore cases)
+public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
 {
     private static readonly CaseStatus[] Open = [CaseStatus.Running, CaseStatus.Suspended];
 
     /// <summary>How many cases of each procedure run, of those that one may see.</summary>
     public async Task<IReadOnlyDictionary<string, int>> RunningAsync(ReadScope scope, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         return await db.CasesVisibleTo(scope).Where(row => Open.Contains(row.Status)).GroupBy(row => row.Procedure).Select(group => new { group.Key, Count = group.Count() }).ToDictionaryAsync(group => group.Key, group => group.Count, cancel);
     }
 
@@ -32,7 +32,7 @@ internal sealed class OverrideImpactStore(IStore store, CaseStore cases)
     /// <param name="steps">as "procedure/step"</param>
     public async Task<(ImmutableArray<ReachedCase> Cases, int There)> CasesAsync(ReadScope scope, string[] procedures, string[] steps, int take, CancellationToken cancel = default)
     {
-        await using var db = store.Open();
+        await using var db = database.Open();
         var open = db.CasesVisibleTo(scope).Where(row => Open.Contains(row.Status) && procedures.Contains(row.Procedure));
         // what only a circle may know of waits in no count
         var there = from row in open
@@ -55,7 +55,7 @@ internal sealed class OverrideImpactStore(IStore store, CaseStore cases)
         var drawn = register.Definitions.All.SelectMany(definition => DeadlinesBy(definition, rules).Select(one => (Key: (definition.VersionId, one.Of), one.Rule))).DistinctBy(one => one.Key).ToDictionary(one => one.Key, one => one.Rule);
         if (drawn.Count == 0) return [];
         string[] versions = [.. drawn.Keys.Select(key => key.VersionId).Distinct()], ofs = [.. drawn.Keys.Select(key => key.Of).Distinct()];
-        await using var db = store.Open();
+        await using var db = database.Open();
         var rows = await (from row in db.Deadlines
                           join @case in db.Cases on row.CaseId equals @case.Id
                           where !row.Resting && !row.IsWait && !row.IsReminder && row.Start >= @from && ofs.Contains(row.Of) && versions.Contains(@case.DefinitionVersion)

@@ -7,7 +7,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Rules;
 
 /// <summary>The rows of the office's own layer. Whoever adds some moves the register's version in the same commit; every host then reads those that it does not know.</summary>
-internal static class OverrideStore
+public static class OverrideStore
 {
     private static readonly Statement Read = new(
         "select number, kind, key, valid_from, valid_to, content, basis, state, reason, over_shipped, entered_by_name, at from own_entries where number > $1 order by number", Int);

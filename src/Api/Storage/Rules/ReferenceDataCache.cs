@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
 using Procedures.Checks;
@@ -26,14 +27,14 @@ public sealed record ReferenceData(
     public Shipped Shipped { get; init; } = Shipped.None;
 
     /// <summary>The register as it would be with more entries of the office.</summary>
-    internal ReferenceData With(params IEnumerable<OwnEntry> entries)
+    public ReferenceData With(params IEnumerable<OwnEntry> entries)
     {
         var own = Own.With(entries);
         return this with { Own = own, Rules = Shipped.Rules.Over(own), Competence = Shipped.Competence.Over(own), Directory = Directory.Knowing(PostBook.Shipped.Over(own)) };
     }
 
     /// <summary>What a kind of content looks at.</summary>
-    internal OwnLook Look(DateOnly today) => new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
+    public OwnLook Look(DateOnly today) => new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
 
     /// <summary>What a template of papers is called; null: there is none.</summary>
     internal Text? TemplateName(string name) => OwnKinds.Find(TemplateKind.Kind) is { } kind && OwnThing.Find(kind, name, Shipped, Own) is { } thing ? kind.NameOf(name, thing.Laid[^1].Content) : null;
@@ -41,7 +42,7 @@ public sealed record ReferenceData(
     /// <summary>The working days of an organisation as it hangs in the tree on a day.</summary>
     public WorkingCalendar CalendarOf(OrganisationId organisation, DateOnly on) => Calendars.Of(organisation, Directory, on);
 
-    internal Procedures.Running.Facts Facts() => new(Directory, Competence, Rules, Calendars, Province) { Drawings = Definitions.Find, LatestDrawing = Definitions.Latest };
+    public Procedures.Running.Facts Facts() => new(Directory, Competence, Rules, Calendars, Province) { Drawings = Definitions.Find, LatestDrawing = Definitions.Latest };
 }
 
 /// <summary>The versions of all procedures; each is read once, when it is first asked for. One that is switched off is known to who draws it, tries it and switches it on, and to nobody else.</summary>
@@ -52,7 +53,7 @@ public sealed class DefinitionBook
     private readonly ImmutableDictionary<string, Lazy<Definition>> versions;
     private readonly ImmutableDictionary<string, string> latest;
 
-    internal static readonly DefinitionBook Empty = new([]);
+    public static readonly DefinitionBook Empty = new([]);
 
     internal DefinitionBook(IEnumerable<(string VersionId, string Procedure, int Version, bool Published, Lazy<Definition> Definition)> rows, ImmutableDictionary<string, SwitchOrder?>? switches = null)
     {
@@ -115,14 +116,10 @@ public sealed class DefinitionBook
 }
 
 /// <summary>Keeps the <see cref="ReferenceData"/> up to date with its version row. Steps on any host see a change from the next one on.</summary>
-public sealed class ReferenceDataCache : IDisposable
+public sealed class ReferenceDataCache(ShippedFiles files, IDatabase database) : IDisposable
 {
-    private readonly ShippedFiles files;
-    private readonly IStore store;
     private readonly SemaphoreSlim loading = new(1);
     private volatile ReferenceData? current;
-
-    internal ReferenceDataCache(ShippedFiles files, IStore store) => (this.files, this.store) = (files, store);
 
     /// <summary>As of the last step or refresh on this host.</summary>
     public ReferenceData Current => current ?? throw new InvalidOperationException("The register is read when the host has prepared its storage.");
@@ -144,7 +141,7 @@ public sealed class ReferenceDataCache : IDisposable
         await loading.WaitAsync(cancel);
         try
         {
-            current = await ReferenceDataLoader.LoadAsync(files, Current with { Definitions = stored }, queries => store.ReadAsync(cancel, queries));
+            current = await ReferenceDataLoader.LoadAsync(files, Current with { Definitions = stored }, queries => database.ReadAsync(cancel, queries));
         }
         finally
         {
@@ -156,12 +153,12 @@ public sealed class ReferenceDataCache : IDisposable
     private async Task<ReferenceData> RefreshAsync(Query[] beside, CancellationToken cancel = default)
     {
         long version = 0;
-        await store.ReadAsync(cancel, [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. beside]);
-        return await AtAsync(version, queries => store.ReadAsync(cancel, queries));
+        await database.ReadAsync(cancel, [new Query(StepStatements.ReadRegisterVersion.With(), row => version = row.Long(0)), .. beside]);
+        return await AtAsync(version, queries => database.ReadAsync(cancel, queries));
     }
 
     /// <summary>The register of a version that a step has read.</summary>
-    internal async Task<ReferenceData> AtAsync(long version, Func<Query[], Task> read)
+    public async Task<ReferenceData> AtAsync(long version, Func<Query[], Task> read)
     {
         if (current is { } now && now.Version >= version) return now;
         await loading.WaitAsync();
@@ -177,10 +174,10 @@ public sealed class ReferenceDataCache : IDisposable
     }
 
     /// <summary>What the checks of a drawing look at; the posts and their holders only when there is a day to look them up on.</summary>
-    internal CheckFacts CheckFacts(DateOnly? today = null) => CheckFacts(Current, today);
+    public CheckFacts CheckFacts(DateOnly? today = null) => CheckFacts(Current, today);
 
     /// <summary>The same of a register that is not in force: what would be found if something were entered.</summary>
-    internal static CheckFacts CheckFacts(ReferenceData of, DateOnly? today) =>
+    public static CheckFacts CheckFacts(ReferenceData of, DateOnly? today) =>
         new(of.Rules, of.Competence, today is null ? null : of.Directory, today)
         {
             Known = of.Directory.Known, Templates = TemplateTexts.On(of.Shipped, of.Own, today ?? DateOnly.MaxValue).ReadAll(), TemplateName = of.TemplateName, Procedures = of.Definitions.LatestDrawn,
@@ -188,12 +185,18 @@ public sealed class ReferenceDataCache : IDisposable
         };
 
     public void Dispose() => loading.Dispose();
+
+    /// <summary>Part of every commit that changes reference data: all hosts then read it again.</summary>
+    public static Call Invalidating() => DefinitionStore.MoveVersion.With();
+
+    /// <summary>Reads the version that <see cref="AtAsync"/> takes.</summary>
+    public static Query ReadingVersion(Action<long> found) => new(StepStatements.ReadRegisterVersion.With(), row => found(row.Long(0)));
 }
 
 /// <summary>Rules, competence, templates and calendars come with the program; what the office entered stands over them.</summary>
 /// <param name="Folder">the folder "workflows" beside the program</param>
 /// <param name="Province">whose rule values beat the country's</param>
-internal sealed record ShippedFiles(string Folder, string? Province)
+public sealed record ShippedFiles(string Folder, string? Province)
 {
     private static readonly string[] MayBeWrittenOver = ["rules", "templates", "posts", "mails"];
 

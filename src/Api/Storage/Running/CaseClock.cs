@@ -45,13 +45,13 @@ public sealed class CaseClock
     }
 
     /// <summary>The day it is when nothing has been moved.</summary>
-    internal DateOnly FirstDay => (start ?? Real).Day;
+    public DateOnly FirstDay => (start ?? Real).Day;
 
     /// <summary>Shows an earlier time, before the host listens: what a demo begins with has happened on its own days. <see cref="BeginAsync"/> ends it.</summary>
-    internal void LiveAt(Instant earlier) => Interlocked.Exchange(ref offset, earlier.Milliseconds - Real.Milliseconds);
+    public void LiveAt(Instant earlier) => Interlocked.Exchange(ref offset, earlier.Milliseconds - Real.Milliseconds);
 
     /// <summary>Shows the start, or the real time where none is set.</summary>
-    internal async Task BeginAsync(SettingStore settings, CancellationToken cancel)
+    public async Task BeginAsync(SettingStore settings, CancellationToken cancel)
     {
         Interlocked.Exchange(ref offset, start is { } begin ? begin.Milliseconds - Real.Milliseconds : 0);
         if (IsMovable) await settings.SetAsync(OffsetSetting, offset.ToString(CultureInfo.InvariantCulture), cancel);

@@ -9,16 +9,10 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>Asks the engine what a command would do and what a form offers. Nothing is written.</summary>
-public sealed class CaseDryRun
+public sealed class CaseDryRun(IDatabase database, ReferenceDataCache register, CaseClock clock)
 {
     /// <summary>So many rows are looked at by one thread faster than by several.</summary>
     private const int Few = 30;
-
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-
-    internal CaseDryRun(IStore store, ReferenceDataCache register, CaseClock clock) => (this.store, this.register, this.clock) = (store, register, clock);
 
     /// <summary>Why a command would be refused now; null when it would be accepted. A page asks before it shows what is to be confirmed.</summary>
     public async Task<Refusal?> RefusalOfAsync(CaseState @case, Command command, CancellationToken cancel = default) => (await TryAsync(@case, command, cancel) as Refused)?.Refusal;
@@ -32,10 +26,10 @@ public sealed class CaseDryRun
 
     /// <summary>As before, on a version that is told.</summary>
     /// <param name="definition">of the version on which it would decide; a draft that nobody has published may be tried too</param>
-    internal async Task<Decision> TryAsync(CaseState @case, Command command, ReferenceData current, Definition definition, CancellationToken cancel = default)
+    public async Task<Decision> TryAsync(CaseState @case, Command command, ReferenceData current, Definition definition, CancellationToken cancel = default)
     {
         var (facts, now) = (current.Facts(), clock.Now);
-        Task ReadAsync(Query[] queries) => store.ReadAsync(cancel, queries);
+        Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
         return await Deciding.DecideAsync(@case, definition, facts, command, now, current, new FactLoader(ReadAsync, now) { Case = @case.Id }, ReadAsync);
     }
 
@@ -89,7 +83,7 @@ public sealed class CaseDryRun
                 // what the first one has asked is among the facts already
                 var known = asked.Distinct().ToDictionary(key => key, _ => (object?)null);
                 Asker AskerOf(CaseState @case) => Asker.Of(@case, current.Directory, clock.Today);
-                await new FactsAhead(queries => store.ReadAsync(cancel, queries), clock.Now, known).LearnAsync(step, AskerOf(first.Case), asked, others.Select(at => AskerOf(rows[at].Case)));
+                await new FactsAhead(queries => database.ReadAsync(cancel, queries), clock.Now, known).LearnAsync(step, AskerOf(first.Case), asked, others.Select(at => AskerOf(rows[at].Case)));
                 foreach (var (key, value) in known.Where(fact => !asked.Contains(fact.Key))) facts.Add(key, value);
             }
             if (others.Length >= Few) others.AsParallel().ForAll(at => results[at] = rows[at].Look(facts));
@@ -103,7 +97,7 @@ public sealed class CaseDryRun
     public async Task<IReadOnlyList<Refusal?>> RefusalsOfAsync(IReadOnlyList<(CaseState Case, Command Command)> commands, CancellationToken cancel = default)
     {
         var (current, now, known) = (await register.RefreshAsync(cancel), clock.Now, new Dictionary<FactKey, object?>());
-        Task ReadAsync(Query[] queries) => store.ReadAsync(cancel, queries);
+        Task ReadAsync(Query[] queries) => database.ReadAsync(cancel, queries);
         var refusals = new List<Refusal?>(commands.Count);
         foreach (var (@case, command) in commands)
         {
@@ -152,7 +146,7 @@ public sealed class CaseDryRun
         while (true)
         {
             if (look(facts) is var result && result is not OfferNeeds needs) return result;
-            loader ??= new FactLoader(queries => store.ReadAsync(cancel, queries), clock.Now) { Case = @case, Eyes = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null };
+            loader ??= new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now) { Case = @case, Eyes = by.Person is { } person ? ReadScope.Of(person, current.Directory, clock.Today) : null };
             await loader.AddAsync(facts, needs.Keys);
             asked?.AddRange(needs.Keys);
         }

@@ -16,7 +16,7 @@ public sealed partial class CaseRunner
     /// that is lost for one is decided again for all.
     /// </summary>
     public async Task<ImmutableArray<RunResult>> HandleManyAsync(IReadOnlyList<(CaseId Case, Command Command)> commands, CancellationToken cancel = default) =>
-        await ToldAsync(await PersistAsync(() => store.RunAsync(session => BlockAsync(session, commands, null), alone: false, cancel), cancel), cancel);
+        await ToldAsync(await PersistAsync(() => database.RunAsync(session => BlockAsync(session, commands, null), alone: false, cancel), cancel), cancel);
 
     /// <summary>The restricted cases because of which some were refused have heard of it, and what has joined a case and could not be answered in its commit is answered now.</summary>
     private async Task<ImmutableArray<RunResult>> ToldAsync(ImmutableArray<RunResult> results, CancellationToken cancel)
@@ -50,7 +50,7 @@ public sealed partial class CaseRunner
         var unwritten = new Unwritten(papers);
         try
         {
-            return (await PersistAsync(() => store.RunAsync(session => BlockAsync(session, commands, unwritten = new Unwritten(papers)), alone: false, cancel), cancel), unwritten.Papers);
+            return (await PersistAsync(() => database.RunAsync(session => BlockAsync(session, commands, unwritten = new Unwritten(papers)), alone: false, cancel), cancel), unwritten.Papers);
         }
         catch (LostRace)
         {

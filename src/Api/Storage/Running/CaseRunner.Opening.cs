@@ -15,8 +15,8 @@ public sealed partial class CaseRunner
         var lost = false;
         return PersistAsync(async () =>
         {
-            var (opening, known) = await Subjects.PrepareAsync(store, command, samePerson, cancel);
-            return await store.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
+            var (opening, known) = await Subjects.PrepareAsync(database, command, samePerson, cancel);
+            return await database.RunAsync(session => OnceAsync(session, lost, idempotency, async () =>
             {
                 var (result, rows) = await OpenAsync(session.ReadAsync, NumbersOf(session), procedure, opening, idempotency, known: known, another: samePerson == false);
                 if (rows is not null) await session.CommitAsync(rows.Calls);

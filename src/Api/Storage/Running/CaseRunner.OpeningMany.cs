@@ -13,10 +13,10 @@ public sealed partial class CaseRunner
     public Task<ImmutableArray<RunResult>> OpenManyAsync(string procedure, IReadOnlyList<OpenCase> commands, CancellationToken cancel = default) => OpenManyAsync(procedure, commands, null, cancel);
 
     /// <param name="known">what whoever found them has read of the register for all of them</param>
-    internal Task<ImmutableArray<RunResult>> OpenManyAsync(string procedure, IReadOnlyList<OpenCase> commands, IReadOnlyDictionary<FactKey, object?>? known, CancellationToken cancel) => PersistAsync(async () =>
+    public Task<ImmutableArray<RunResult>> OpenManyAsync(string procedure, IReadOnlyList<OpenCase> commands, IReadOnlyDictionary<FactKey, object?>? known, CancellationToken cancel) => PersistAsync(async () =>
     {
         var openings = new List<OpenCase>(commands.Count);
-        foreach (var command in commands) openings.Add((await Subjects.PrepareAsync(store, command, samePerson: true, cancel)).Command);
+        foreach (var command in commands) openings.Add((await Subjects.PrepareAsync(database, command, samePerson: true, cancel)).Command);
         var plan = new RememberedPlan(openings) { Noted = known };
         await WriteAsync(procedure, null, _ => Task.FromResult<OpeningPlan>(plan), (session, block) => block.WriteAsync(session.CommitAsync), cancel);
         return plan.Results.ToImmutableArray();
@@ -31,7 +31,7 @@ public sealed partial class CaseRunner
         var now = clock.Now;
         return Task.Run(() => DecideAsync(ReadAsync, FreeAsync, procedure, plan, now, before, asks), cancel);
 
-        Task ReadAsync(params Query[] queries) => store.ReadAsync(cancel, queries);
+        Task ReadAsync(params Query[] queries) => database.ReadAsync(cancel, queries);
 
         async Task<int> FreeAsync(string prefix, int year)
         {
@@ -49,7 +49,7 @@ public sealed partial class CaseRunner
         // after a lost race it is decided where nobody comes between
         PersistAsync(() => WriteAsync(procedure, Interlocked.Exchange(ref ahead, null), plan, commit, cancel), cancel);
 
-    private Task<OpeningBlock> WriteAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, Func<ITransaction, OpeningBlock, Task> commit, CancellationToken cancel) => store.RunRepeatableAsync(async session =>
+    private Task<OpeningBlock> WriteAsync(string procedure, OpeningBlock? ahead, Func<Func<Query[], Task>, Task<OpeningPlan>> plan, Func<ITransaction, OpeningBlock, Task> commit, CancellationToken cancel) => database.RunRepeatableAsync(async session =>
     {
         if (ahead is null || !await ahead.StandsAsync(session))
         {

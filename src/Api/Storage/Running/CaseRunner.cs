@@ -15,35 +15,27 @@ namespace Procedures.Api.Storage.Running;
 /// One step, end to end: reads the case, lets the engine decide, writes everything that follows in one commit. A lost race is decided again from the
 /// new state; a lost connection is tried again; nobody is answered before the commit.
 /// </summary>
-public sealed partial class CaseRunner
+public sealed partial class CaseRunner(IDatabase database, ReferenceDataCache register, SettingStore settings, CaseClock clock)
 {
     private const int MostTries = 12;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
     private static readonly Answer NothingToDo = new(null, null);
 
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly SettingStore settings;
-    private readonly CaseClock clock;
-
-    internal CaseRunner(IStore store, ReferenceDataCache register, SettingStore settings, CaseClock clock) =>
-        (this.store, this.register, this.settings, this.clock) = (store, register, settings, clock);
-
     /// <summary>Gives a command to a case.</summary>
     public async Task<RunResult> HandleAsync(CaseId @case, Command command, Idempotency? idempotency = null, CancellationToken cancel = default)
     {
         var attempt = new Attempt { Command = command };
-        var result = await PersistAsync(() => store.RunAsync(session => OnceAsync(session, attempt.Lost, idempotency, () => StepAsync(session, @case, attempt, idempotency)), attempt.Alone, cancel), cancel, lost: attempt.Forget);
+        var result = await PersistAsync(() => database.RunAsync(session => OnceAsync(session, attempt.Lost, idempotency, () => StepAsync(session, @case, attempt, idempotency)), attempt.Alone, cancel), cancel, lost: attempt.Forget);
         if (attempt.Alone && TreeChanged is { } follow) await follow();
         await ToldAsync([result], cancel);
         return result;
     }
 
     /// <summary>The restricted cases because of which somebody was refused hear of it.</summary>
-    internal async Task TellOfAttemptAsync(PersonId person, CancellationToken cancel = default)
+    public async Task TellOfAttemptAsync(PersonId person, CancellationToken cancel = default)
     {
         var open = new List<CaseId>();
-        await store.ReadAsync(cancel, new Query(StepStatements.ReadRestricted.With(person), row => open.Add(row.Case(0))));
+        await database.ReadAsync(cancel, new Query(StepStatements.ReadRestricted.With(person), row => open.Add(row.Case(0))));
         foreach (var @case in open) await HandleAsync(@case, new AttemptBarred { By = Actor.Clock }, cancel: cancel);
     }
 
@@ -225,7 +217,7 @@ public sealed partial class CaseRunner
                 lost?.Invoke();
                 await Task.Delay(Random.Shared.Next(1, 3 + tries * 4), cancel);
             }
-            catch (Exception passing) when (store.IsPassing(passing) && Stopwatch.GetElapsedTime(started) < Patience)
+            catch (Exception passing) when (database.IsPassing(passing) && Stopwatch.GetElapsedTime(started) < Patience)
             {
                 await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
             }

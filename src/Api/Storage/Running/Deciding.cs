@@ -1,4 +1,3 @@
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -33,7 +32,7 @@ internal static class Deciding
         // every paper that a case knows stands in its dossier: others are drawn for nobody who asks
         if (!command.FitsIn(state)) definition = definition with { Dossier = [.. definition.Dossier.Where(line => state.Dossier.ContainsKey(line.Code))] };
         var decision = await DecideAsync(() => Engine.Decide(state, definition, facts, command, now), facts, loader);
-        return seen is not null && decision is Accepted ? Decision.Refuse(Problems.NotFound) : decision;
+        return seen is not null && decision is Accepted ? Decision.Refuse(Refusals.NotFound) : decision;
     }
 
     public static async Task<Decision> DecideAsync(Func<Decision> decide, Facts facts, FactLoader loader)

@@ -12,7 +12,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>Loads what the engine asks for. Remembers the files it found, so that the step links them.</summary>
-internal sealed class FactLoader(Func<Query[], Task> read, Instant now)
+public sealed class FactLoader(Func<Query[], Task> read, Instant now)
 {
     private readonly List<string> files = [];
     private readonly List<FactKey> asked = [];

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Running;
 /// has changed, and else decided again within a commit of its own. Where the database gains by it blocks share a commit, until somebody else waits.
 /// </summary>
 /// <param name="next">for whom after a block, or first of all, asked beforehand or within the commit; without openings when nobody is left</param>
-internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string procedure, Func<Func<Query[], Task>, TPlan?, bool, Task<TPlan>> next, CancellationToken cancel) : IAsyncDisposable where TPlan : OpeningPlan
+public sealed class OpeningLine<TPlan>(CaseRunner runner, IDatabase database, string procedure, Func<Func<Query[], Task>, TPlan?, bool, Task<TPlan>> next, CancellationToken cancel) : IAsyncDisposable where TPlan : OpeningPlan
 {
     // a commit does not stay open for a block that takes longer to decide
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(50);
@@ -27,22 +27,22 @@ internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string
         var line = ahead ??= Begin(asks);
         var decided = await line.TakeAsync();
         if (decided is { Plan.Size: 0 }) return null;
-        var (waited, written) = (store.Waited, new List<OpeningBlock>());
+        var (waited, written) = (database.Waited, new List<OpeningBlock>());
         var stood = decided == await runner.OpenTogetherAsync(procedure, decided, async read => await next(read, last, true), CommitAsync, cancel);
-        (last, asks, undisturbed) = ((TPlan)written[^1].Plan, asks || !stood, stood && store.Waited == waited ? undisturbed + written.Count : 0);
+        (last, asks, undisturbed) = ((TPlan)written[^1].Plan, asks || !stood, stood && database.Waited == waited ? undisturbed + written.Count : 0);
         // what is decided already stands on what was not written, or is too much at a time for whoever has come
-        if (stood && store.Waited == waited) line.Committed(written.Count);
+        if (stood && database.Waited == waited) line.Committed(written.Count);
         else await DisposeAsync();
         return last.Size == 0 ? null : (written.Sum(block => block.Count), last);
 
         async Task CommitAsync(ITransaction session, OpeningBlock first)
         {
             written = [first];
-            var most = first == decided && !first.Plan.LeavesRoom ? Math.Min(undisturbed, store.BlocksInCommit) : 1;
+            var most = first == decided && !first.Plan.LeavesRoom ? Math.Min(undisturbed, database.BlocksInCommit) : 1;
             while (written.Count < most)
             {
                 await written[^1].WriteAsync(session.WriteAsync);
-                if (store.Waited != waited || await line.PeekAsync(Patience) is not { Plan.Size: > 0 } following || !await following.StandsAsync(session)) break;
+                if (database.Waited != waited || await line.PeekAsync(Patience) is not { Plan.Size: > 0 } following || !await following.StandsAsync(session)) break;
                 written.Add((await line.TakeAsync())!);
             }
             await written[^1].WriteAsync(session.CommitAsync);
@@ -56,6 +56,6 @@ internal sealed class OpeningLine<TPlan>(CaseRunner runner, IStore store, string
         ahead = null;
     }
 
-    private BlocksAhead Begin(bool asking) => new(procedure, last, async after => await next(queries => store.ReadAsync(cancel, queries), (TPlan?)after, false),
+    private BlocksAhead Begin(bool asking) => new(procedure, last, async after => await next(queries => database.ReadAsync(cancel, queries), (TPlan?)after, false),
         (plan, before) => runner.DecideAheadAsync(procedure, plan, before, asking, cancel));
 }

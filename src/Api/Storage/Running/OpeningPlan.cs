@@ -4,7 +4,7 @@ using Procedures.Running;
 namespace Procedures.Api.Storage.Running;
 
 /// <summary>For whom cases of one procedure are opened together. It is decided once.</summary>
-internal abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
+public abstract class OpeningPlan(IReadOnlyList<OpenCase> openings)
 {
     /// <summary>Until they are decided about.</summary>
     public IReadOnlyList<OpenCase> Openings { get; private set; } = openings;

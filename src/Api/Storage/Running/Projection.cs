@@ -31,14 +31,14 @@ internal sealed record ProjectedRows(
 
 /// <summary>A mail that an entry calls for; its address comes from the register.</summary>
 /// <param name="Says">what it says; not stored, for the entry says it</param>
-internal sealed record MailRow(string Key, string Kind, CaseId CaseId, Confidentiality Class, PersonId Person, string Name, MailModel Says);
+public sealed record MailRow(string Key, string Kind, CaseId CaseId, Confidentiality Class, PersonId Person, string Name, MailModel Says);
 
 /// <summary>
 /// What the tables say of a case is a pure function of its entries: the same function writes them with the step and checks them in a replay.
 /// </summary>
-internal static class Projection
+public static class Projection
 {
-    public static ProjectedRows Of(CaseState? before, CaseState after, CaseEntry entry, Definition? definition, string unitPath, bool moved)
+    internal static ProjectedRows Of(CaseState? before, CaseState after, CaseEntry entry, Definition? definition, string unitPath, bool moved)
     {
         // another version may have made a step more secret: what stands of the case is written again
         moved |= before is not null && (before.DefinitionVersion != after.DefinitionVersion || before.Class != after.Class);

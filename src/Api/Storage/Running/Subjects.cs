@@ -12,7 +12,7 @@ internal static class Subjects
     /// Gives an applicant his number: his own in the register, or a new one. A number that is not used in the end is no loss. Somebody of his name and birthday in
     /// the same cell is he; one in another cell only may be, and is given back as <c>Known</c>.
     /// </summary>
-    public static async Task<(OpenCase Command, PersonId? Known)> PrepareAsync(IStore store, OpenCase command, bool? samePerson, CancellationToken cancel)
+    public static async Task<(OpenCase Command, PersonId? Known)> PrepareAsync(IDatabase database, OpenCase command, bool? samePerson, CancellationToken cancel)
     {
         if (command.Subject is { Kind: Subject.OrganisationKind, Organisation: null } own) command = command with { Subject = own with { Organisation = command.Organisation } };
         if (command.Subject is not { Kind: Subject.Applicant, Person: null } subject) return (command, null);
@@ -20,7 +20,7 @@ internal static class Subjects
         var found = new List<(PersonId Person, OrganisationId Cell)>();
         if (samePerson != false && subject.Facts.BirthDate is { } birth)
         {
-            await store.ReadAsync(cancel, new Query(StepStatements.FindApplicant.With(Folded.Of(subject.Name), birth, new DateOnly(birth.Year, birth.Month, 1), new DateOnly(birth.Year, 1, 1)), row =>
+            await database.ReadAsync(cancel, new Query(StepStatements.FindApplicant.With(Folded.Of(subject.Name), birth, new DateOnly(birth.Year, birth.Month, 1), new DateOnly(birth.Year, 1, 1)), row =>
             {
                 if (SameWords.Are(row.Text(1), subject.Name)) found.Add((row.Person(0), row.Organisation(2)));
             }));
@@ -32,7 +32,7 @@ internal static class Subjects
         }
         if (person is null)
         {
-            person = await store.RunAsync(async session =>
+            person = await database.RunAsync(async session =>
             {
                 var taken = 0;
                 await session.ReadAsync(new Query(StepStatements.TakePersonId.With(), row => taken = int.Parse(row.Text(0), CultureInfo.InvariantCulture)));

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Running;
 /// if each had one of its own.
 /// </summary>
 /// <param name="issued">papers that the commits before this one have written: several cases may name one paper</param>
-internal sealed class Unwritten(IReadOnlySet<string> issued)
+public sealed class Unwritten(IReadOnlySet<string> issued)
 {
     private readonly HashSet<CaseId> cases = [];
     private readonly HashSet<string> procedures = [];

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Schema;
 
 /// <summary>
 /// The one model of both databases. EF Core owns the schema and the queries, and writes the <see cref="SqlMigrations"/>.
-/// Steps are written by <see cref="IStore"/>.
+/// Steps are written by <see cref="IDatabase"/>.
 /// </summary>
 internal abstract class ProceduresDb(DbContextOptions options) : DbContext(options)
 {

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.Secrecy;
 /// What a need-to-know case is called where somebody looks after the machine and may not know of the case: the same mark each time, "7F3A-91C2", from which nobody comes
 /// to its address, its number or the day on which it was opened.
 /// </summary>
-internal sealed class CaseMarks(SettingStore settings)
+public sealed class CaseMarks(SettingStore settings)
 {
     public string Of(CaseId @case) => Of(@case, settings.SubjectKey);
 

@@ -14,7 +14,7 @@ public sealed record AccessLogEntry(PersonId Person, Instant First, Instant Last
 public sealed record AccessLogListing(ImmutableArray<AccessLogEntry> Items, string? Next);
 
 /// <summary>Who knows a need-to-know case, who did, and who has looked at it. Whether somebody may read this is asked before.</summary>
-public sealed class CircleStore
+public sealed class CircleStore(IDatabase database)
 {
     private static readonly Statement ReadKnowers = new("""select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1 order by since desc, number""", Case);
     private static readonly Statement ReadPosts = new($"select role, organisation from circle where case_id = $1 and since <= $2 and (until is null or until > $2) and part not in ('{Knower.Asked}', '{Knower.Involved}')", Case, Long);
@@ -22,15 +22,11 @@ public sealed class CircleStore
     private static readonly Statement ReadLooks = new(
         "select person, first_at, last_at, times, hour from looks where case_id = $1 and hour <= $2 and (hour < $2 or person > $3) order by hour desc, person limit $4", Case, Long, Int, Int);
 
-    private readonly IStore store;
-
-    internal CircleStore(IStore store) => this.store = store;
-
     /// <summary>Every row that the circle has had, with the moment at which it ended; newest first.</summary>
     public async Task<ImmutableArray<Knower>> PeopleAsync(CaseId id, CancellationToken cancel = default)
     {
         var people = ImmutableArray.CreateBuilder<Knower>();
-        await store.ReadAsync(cancel, new Query(ReadKnowers.With(id), row => people.Add(
+        await database.ReadAsync(cancel, new Query(ReadKnowers.With(id), row => people.Add(
             new(row.Int(0), row.PersonOrNull(1), row.Text(2), row.Text(3), row.Organisation(4), row.Text(5), row.TextOrNull(6), row.Instant(7)) { Until = row.InstantOrNull(8), Why = row.TextOrNull(9), By = row.Text(10) })));
         return people.ToImmutable();
     }
@@ -39,7 +35,7 @@ public sealed class CircleStore
     public async Task<bool> IsHeadedByAsync(CaseId id, IReadOnlyCollection<(string Role, OrganisationId Organisation)> posts, Roles roles, Instant now, CancellationToken cancel = default)
     {
         var heads = false;
-        await store.ReadAsync(cancel, new Query(ReadPosts.With(id, now), row =>
+        await database.ReadAsync(cancel, new Query(ReadPosts.With(id, now), row =>
             heads |= posts.Any(post => post.Organisation == row.Organisation(1) && roles.Heads(post.Role, row.Text(0)))));
         return heads;
     }
@@ -49,7 +45,7 @@ public sealed class CircleStore
     public async Task<bool> IsBelowAsync(CaseId id, IReadOnlyCollection<string> paths, CancellationToken cancel = default)
     {
         var below = false;
-        if (paths.Count > 0) await store.ReadAsync(cancel, new Query(ReadPath.With(id), row => below = paths.Any(path => row.Text(0).StartsWith(path, StringComparison.Ordinal))));
+        if (paths.Count > 0) await database.ReadAsync(cancel, new Query(ReadPath.With(id), row => below = paths.Any(path => row.Text(0).StartsWith(path, StringComparison.Ordinal))));
         return below;
     }
 
@@ -59,7 +55,7 @@ public sealed class CircleStore
         var (hour, person) = Cursor.Read(cursor, 2) is [var at, var who] && long.TryParse(at, CultureInfo.InvariantCulture, out var ms) && int.TryParse(who, CultureInfo.InvariantCulture, out var last) ? (ms, last) : (long.MaxValue, 0);
         var looks = new List<(AccessLogEntry Look, long Hour)>();
         size = Cursor.Size(size);
-        await store.ReadAsync(cancel, new Query(ReadLooks.With(id, hour, person, size + 1), row => looks.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))));
+        await database.ReadAsync(cancel, new Query(ReadLooks.With(id, hour, person, size + 1), row => looks.Add((new(row.Person(0), row.Instant(1), row.Instant(2), row.Int(3)), row.Long(4)))));
         return new([.. looks.Take(size).Select(one => one.Look)], looks.Count > size ? Cursor.Write(looks[size - 1].Hour, looks[size - 1].Look.Person) : null);
     }
 }

@@ -45,12 +45,12 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
     }
 
     /// <summary>The last moment of a day, for who is asked about the day alone.</summary>
-    internal static Instant EndOf(DateOnly day) => new(Instant.StartOf(day.AddDays(1)).Milliseconds - 1);
+    public static Instant EndOf(DateOnly day) => new(Instant.StartOf(day.AddDays(1)).Milliseconds - 1);
 
     /// <summary>Whether a row of a circle is his.</summary>
     internal bool Is(Knower row) => row.KnowsAt(Now) && (row.Person is { } person ? person == Person && !Lost.Contains((row.Role, row.Organisation)) : Inspects.Contains(row.Organisation));
 
-    internal static ImmutableArray<(string Role, OrganisationId Organisation)> LostBy(PersonId person, OrganisationDirectory directory, DateOnly today)
+    public static ImmutableArray<(string Role, OrganisationId Organisation)> LostBy(PersonId person, OrganisationDirectory directory, DateOnly today)
     {
         var all = directory.AllPostsOf(person);
         return [.. all.Where(post => post.To < today && !all.Any(held => held.Covers(today) && (held.Role, held.Organisation) == (post.Role, post.Organisation))).Select(post => (post.Role, post.Organisation)).Distinct()];
@@ -63,7 +63,7 @@ public sealed record ReadScope(PersonId Person, ImmutableArray<string> UnitPaths
 
     internal bool SeesEverywhere => UnitPaths.Contains(OrganisationDirectory.Everywhere);
 
-    internal bool Covers(string unitPath) => UnitPaths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
+    public bool Covers(string unitPath) => UnitPaths.Any(path => unitPath.StartsWith(path, StringComparison.Ordinal));
 }
 
 /// <summary>The gate: the only way from the tables of cases to a list.</summary>
@@ -133,7 +133,7 @@ internal static class Gate
 
     public static IQueryable<T> Matching<T>(this IQueryable<T> rows, string? query, Expression<Func<T, string>> column)
     {
-        foreach (var pattern in Folded.Patterns(query))
+        foreach (var pattern in SearchPatterns.Of(query))
         {
             Expression<Func<string, bool>> like = text => EF.Functions.Like(text, pattern, "\\");
             rows = rows.Where(Expression.Lambda<Func<T, bool>>(new Swap(like.Parameters[0], column.Body).Visit(like.Body), column.Parameters));

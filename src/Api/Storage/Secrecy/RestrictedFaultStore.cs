@@ -9,24 +9,18 @@ namespace Procedures.Api.Storage.Secrecy;
 public sealed record AskedRepair(CaseId Case, int Token, RepairAct Act, string? To, string Reason, Actor By);
 
 /// <summary>Need-to-know cases with a fault, by their marks, and what was said of them until an administrator lets it be done.</summary>
-public sealed class RestrictedFaultStore
+public sealed class RestrictedFaultStore(IDatabase database, SettingStore settings, CaseMarks marks)
 {
     internal const string Key = "repair/";
 
     private static readonly Statement ReadFaulty = new($"select id from cases where faults > 0 and status in ('running', 'suspended') and {ByClass.NeedToKnow}");
     private static readonly Statement Forget = new("delete from settings where name = $1", Str);
 
-    private readonly IStore store;
-    private readonly SettingStore settings;
-    private readonly CaseMarks marks;
-
-    internal RestrictedFaultStore(IStore store, SettingStore settings, CaseMarks marks) => (this.store, this.settings, this.marks) = (store, settings, marks);
-
     /// <summary>In the order of their marks, which is none.</summary>
     public async Task<IReadOnlyList<(string Mark, bool IsAsked)>> ListAsync(CancellationToken cancel = default)
     {
         var faulty = new List<string>();
-        await store.ReadAsync(cancel, new Query(ReadFaulty.With(), row => faulty.Add(marks.Of(row.Case(0)))));
+        await database.ReadAsync(cancel, new Query(ReadFaulty.With(), row => faulty.Add(marks.Of(row.Case(0)))));
         var faults = new List<(string, bool)>();
         foreach (var mark in faulty.Order(StringComparer.Ordinal)) faults.Add((mark, await settings.GetAsync(Key + mark, cancel) is not null));
         return faults;
@@ -38,5 +32,5 @@ public sealed class RestrictedFaultStore
     /// <summary>Null where nobody has said anything.</summary>
     public async Task<AskedRepair?> AskedAsync(string mark) => await settings.GetAsync(Key + mark) is { } json ? JsonSerializer.Deserialize<AskedRepair>(json, CaseJson.Options) : null;
 
-    public Task ForgetAsync(string mark) => store.WriteAsync([Forget.With(Key + mark)]);
+    public Task ForgetAsync(string mark) => database.WriteAsync([Forget.With(Key + mark)]);
 }

@@ -12,7 +12,7 @@ public sealed record SwitchOrder(string Number, DateOnly Date);
 /// Procedures that are delivered switched off. That one is so is written when it is first published here and stands whatever is drawn later: only the order of an
 /// administrator changes it.
 /// </summary>
-internal static class SwitchStore
+public static class SwitchStore
 {
     private const string Name = "switch.", Off = "off";
 

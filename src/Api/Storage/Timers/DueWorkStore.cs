@@ -10,10 +10,10 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Timers;
 
 /// <summary>A case as it stands, and the entry that called for a mail.</summary>
-internal sealed record MailSource(CaseState? Case, CaseEntry? Entry);
+public sealed record MailSource(CaseState? Case, CaseEntry? Entry);
 
 /// <summary>What the host's own jobs read. Nothing of it is shown to anybody.</summary>
-internal sealed class DueWorkStore
+public sealed class DueWorkStore
 {
     private const int Page = 1_000;
 
@@ -39,9 +39,9 @@ internal sealed class DueWorkStore
 
     private static readonly Statement ReadEntry = new($"select {Entries.Columns} from case_events where case_id = $1 and number = $2", Case, Int);
 
-    private readonly IStore store;
+    private readonly IDatabase database;
 
-    public DueWorkStore(IStore store) => this.store = store;
+    public DueWorkStore(IDatabase database) => this.database = database;
 
     /// <summary>The people of the register about whom no case of the procedure is open, as they stand on the day; page by page.</summary>
     /// <param name="state">only those in this state</param>
@@ -60,7 +60,7 @@ internal sealed class DueWorkStore
         do
         {
             page.Clear();
-            await store.ReadAsync(cancel, new Query(read(after), row =>
+            await database.ReadAsync(cancel, new Query(read(after), row =>
             {
                 after = row.Int(0);
                 page.Add(MemberJson.Read(row.Text(1)));
@@ -74,8 +74,8 @@ internal sealed class DueWorkStore
     public async Task<ImmutableArray<Subject>> SubjectsOfAsync(string procedure, PersonId person, CancellationToken cancel = default)
     {
         var cases = new List<CaseId>();
-        await store.ReadAsync(cancel, new Query(ReadCasesOf.With(person, procedure), row => cases.Add(row.Case(0))));
-        return [.. (await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), cases)).Values.Select(@case => @case.Subject)];
+        await database.ReadAsync(cancel, new Query(ReadCasesOf.With(person, procedure), row => cases.Add(row.Case(0))));
+        return [.. (await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), cases)).Values.Select(@case => @case.Subject)];
     }
 
     /// <summary>From what these mails are written, by their ids.</summary>
@@ -84,7 +84,7 @@ internal sealed class DueWorkStore
         var entries = new Dictionary<(CaseId, int), CaseEntry>();
         var read = mails.Where(mail => mail.Case is not null && mail.Entry is not null).Select(mail => (Case: mail.Case!.Value, Entry: mail.Entry!.Value)).Distinct()
             .Select(one => new Query(ReadEntry.With(one.Case, one.Entry), row => entries.Add(one, Entries.Read(row))));
-        var cases = await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), mails.Select(mail => mail.Case).OfType<CaseId>(), [.. read]);
+        var cases = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), mails.Select(mail => mail.Case).OfType<CaseId>(), [.. read]);
         return mails.ToDictionary(mail => mail.Id, mail => new MailSource(
             mail.Case is { } id ? cases.GetValueOrDefault(id) : null, mail is { Case: { } of, Entry: { } number } ? entries.GetValueOrDefault((of, number)) : null));
     }

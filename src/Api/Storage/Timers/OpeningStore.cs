@@ -9,7 +9,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Timers;
 
 /// <summary>What the morning's openings read of a whole province at once.</summary>
-internal sealed class OpeningStore(IStore store)
+public sealed class OpeningStore(IDatabase database)
 {
     private static readonly Statement ReadPeriod = new("select unit_path, subject_person from cases where procedure = $1 and period = $2", Str, Str);
 
@@ -23,7 +23,7 @@ internal sealed class OpeningStore(IStore store)
     public async Task<HashSet<int>> OpenedAsync(string procedure, string period, bool organisations, CancellationToken cancel)
     {
         var subjects = new HashSet<int>();
-        await store.ReadAsync(cancel, new Query(ReadPeriod.With(procedure, period), row =>
+        await database.ReadAsync(cancel, new Query(ReadPeriod.With(procedure, period), row =>
         {
             var person = row.IntOrNull(1);
             if (!organisations && person is not null) subjects.Add(person.Value);
@@ -36,7 +36,7 @@ internal sealed class OpeningStore(IStore store)
     public async Task<Dictionary<FactKey, object?>> NotedAsync(OrganisationDirectory directory, CancellationToken cancel)
     {
         var noted = new Dictionary<(string Kind, OrganisationId Organisation), List<RegisterRecord>>();
-        await store.ReadAsync(cancel, new Query(ReadNoted.With(), row =>
+        await database.ReadAsync(cancel, new Query(ReadNoted.With(), row =>
         {
             var key = (row.Text(6), row.Organisation(5));
             if (!noted.TryGetValue(key, out var rows)) noted.Add(key, rows = []);

@@ -7,7 +7,7 @@ namespace Procedures.Api.Storage.WorkItems;
 /// <summary>What a person has typed into a work item; each saving has the next version.</summary>
 public sealed record Draft(JsonElement Data, int Version, Instant At);
 
-public sealed class DraftStore
+public sealed class DraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new("select data, version, at from drafts where case_id = $1 and item = $2 and person = $3", Case, Int, Int);
     private static readonly Statement Put = new(
@@ -18,15 +18,10 @@ public sealed class DraftStore
     private static readonly Statement Drop = new("delete from drafts where case_id = $1 and item = $2 and person = $3", Case, Int, Int);
     private static readonly Statement ReadAt = new("select at from drafts where case_id = $1 and item = $2 and person = $3", Case, Int, Int);
 
-    private readonly IStore store;
-    private readonly TimeProvider time;
-
-    internal DraftStore(IStore store, TimeProvider time) => (this.store, this.time) = (store, time);
-
     public async Task<Draft?> FindAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default)
     {
         Draft? draft = null;
-        await store.ReadAsync(cancel, new Query(Read.With(@case, item, person), row =>
+        await database.ReadAsync(cancel, new Query(Read.With(@case, item, person), row =>
         {
             using var data = JsonDocument.Parse(row.Text(0));
             draft = new(data.RootElement.Clone(), row.Int(1), row.Instant(2));
@@ -39,7 +34,7 @@ public sealed class DraftStore
     {
         var saved = new Dictionary<(CaseId, int), Instant>();
         var queries = items.Distinct().Select(item => new Query(ReadAt.With(item.Case, item.Item, person), row => saved[item] = row.Instant(0))).ToArray();
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return saved;
     }
 
@@ -54,9 +49,9 @@ public sealed class DraftStore
             0 => Add.With(@case, item, person, data.GetRawText(), now),
             { } seen => Replace.With(@case, item, person, data.GetRawText(), now, seen),
         };
-        var touched = await store.WriteAsync([call], cancel);
+        var touched = await database.WriteAsync([call], cancel);
         return touched[0] == 0 ? null : version is { } before ? new Draft(data, before + 1, now) : await FindAsync(@case, item, person, cancel);
     }
 
-    public Task DropAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) => store.WriteAsync([Drop.With(@case, item, person)], cancel);
+    public Task DropAsync(CaseId @case, int item, PersonId person, CancellationToken cancel = default) => database.WriteAsync([Drop.With(@case, item, person)], cancel);
 }

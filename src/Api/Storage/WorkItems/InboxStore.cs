@@ -12,7 +12,7 @@ namespace Procedures.Api.Storage.WorkItems;
 /// A person's inbox with the counts of all tabs, in one round trip. What is open is read whole: it is what one person can have to do, and is searched,
 /// counted and grouped by words that no table has. What is done grows for ever and is read page by page.
 /// </summary>
-public sealed class InboxStore
+public sealed class InboxStore(IDatabase database)
 {
     /// <summary>How many words of a search count.</summary>
     private const int Words = 4;
@@ -73,10 +73,6 @@ public sealed class InboxStore
         from k cross join work_item_assignees a left join persons p on p.id = a.person where a.case_id = k.case_id and a.item = k.item and a.box <> 'past' order by a.person
         """, [.. Enumerable.Repeat<Column[]>([Case, Int], items).SelectMany(pair => pair)]);
 
-    private readonly IStore store;
-
-    internal InboxStore(IStore store) => this.store = store;
-
     /// <summary>All that lies in a box, in no order; of what is done the last 200.</summary>
     public Task<InboxListing> ReadAsync(ReadScope scope, InboxBox box, CancellationToken cancel = default) =>
         box == InboxBox.Done ? DoneAsync(scope, size: 200, cancel: cancel) : ReadAsync(scope, OpenIn(box).With(scope.Person, LostBy(scope)), int.MaxValue, cancel);
@@ -89,14 +85,14 @@ public sealed class InboxStore
             && long.TryParse(time, CultureInfo.InvariantCulture, out var last) && Guid.TryParse(id, out var key) && int.TryParse(number, CultureInfo.InvariantCulture, out var place)
                 ? (last, new CaseId(key), place) : (long.MaxValue, default, 0);
         size = Cursor.Size(size);
-        return ReadAsync(scope, Done.With([scope.Person, LostBy(scope), size + 1, at, @case, item, .. Folded.Patterns(words).Concat(Enumerable.Repeat("%", Words)).Take(Words)]), size, cancel);
+        return ReadAsync(scope, Done.With([scope.Person, LostBy(scope), size + 1, at, @case, item, .. SearchPatterns.Of(words).Concat(Enumerable.Repeat("%", Words)).Take(Words)]), size, cancel);
     }
 
     private async Task<InboxListing> ReadAsync(ReadScope scope, Call call, int size, CancellationToken cancel)
     {
         var (mine, queue, returned, waiting, done) = (0, 0, 0, 0, 0);
         var rows = ImmutableArray.CreateBuilder<InboxEntry>();
-        await store.ReadAsync(cancel,
+        await database.ReadAsync(cancel,
             new Query(Counts.With(scope.Person, LostBy(scope)), row =>
             {
                 var count = row.Int(2);
@@ -115,7 +111,7 @@ public sealed class InboxStore
     public async Task<bool> HasAsync(ReadScope scope, SheetKey sheet, CancellationToken cancel = default)
     {
         var has = false;
-        await store.ReadAsync(cancel, new Query(OnSheet.With(scope.Person, LostBy(scope), sheet.ToString()), _ => has = true));
+        await database.ReadAsync(cancel, new Query(OnSheet.With(scope.Person, LostBy(scope), sheet.ToString()), _ => has = true));
         return has;
     }
 
@@ -123,7 +119,7 @@ public sealed class InboxStore
     public async Task<string?> SubjectNameAsync(ReadScope scope, CaseId @case, CancellationToken cancel = default)
     {
         string? name = null;
-        await store.ReadAsync(cancel, new Query(SubjectName.With(@case, scope.Person), row => name = row.Text(0)));
+        await database.ReadAsync(cancel, new Query(SubjectName.With(@case, scope.Person), row => name = row.Text(0)));
         return name;
     }
 
@@ -135,7 +131,7 @@ public sealed class InboxStore
     {
         var names = new Dictionary<CaseId, string>();
         Query[] queries = [.. CampaignNames.Of(launching, row => names.TryAdd(row.Case(0), row.Text(1)))];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return names;
     }
 
@@ -143,7 +139,7 @@ public sealed class InboxStore
     public async Task<PersonId?> DoneByAsync(CaseId @case, int item, CancellationToken cancel = default)
     {
         PersonId? by = null;
-        await store.ReadAsync(cancel, new Query(DoneBy.With(@case, item), row => by = row.PersonOrNull(0)));
+        await database.ReadAsync(cancel, new Query(DoneBy.With(@case, item), row => by = row.PersonOrNull(0)));
         return by;
     }
 
@@ -158,7 +154,7 @@ public sealed class InboxStore
         // who has nothing to do has no row
         var loads = people.Distinct().ToDictionary(person => person, _ => (0, 0));
         Query[] queries = [.. load.Of(loads.Keys, row => loads[row.Person(0)] = (row.Int(1), row.Int(2)), today)];
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return loads;
     }
 
@@ -173,7 +169,7 @@ public sealed class InboxStore
             return new Query(statement.With([.. some.Concat(Enumerable.Repeat((some[0].Case, -1), statement.Columns.Length / 2 - some.Length)).SelectMany(item => new object[] { item.Item1, item.Item2 })]),
                 row => found.Add(((row.Case(6), row.Int(7)), new(row.Person(0), row.Text(1), row.Text(2), row.Organisation(3), row.Text(4), row.TextOrNull(5)))));
         }).ToArray();
-        if (queries.Length > 0) await store.ReadAsync(cancel, queries);
+        if (queries.Length > 0) await database.ReadAsync(cancel, queries);
         return found.ToLookup(each => each.Key, each => each.One);
     }
 

@@ -8,13 +8,13 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>A change that waits for open work to be routed again.</summary>
-internal sealed record PendingRerouting(long Id, RoutingChange Change);
+public sealed record PendingRerouting(long Id, RoutingChange Change);
 
 /// <summary>
 /// Changes of posts, absences and the tree that open work has not followed yet. They are written with the change itself, and go when the work has
 /// followed: a host that dies in between leaves them for the next.
 /// </summary>
-internal sealed class ReroutingStore
+public sealed class ReroutingStore
 {
     private const string Current = "box in ('mine', 'queue', 'taken')";
     private const string OpenBelow = "c.unit_path >= $1 and c.unit_path < $2 and c.status in ('running', 'suspended')";
@@ -29,9 +29,9 @@ internal sealed class ReroutingStore
     private static readonly Statement AboutPerson = new("select id from cases where subject_person = $1 and status in ('running', 'suspended')", Int);
     private static readonly Statement CellOf = new("select cell from persons where id = $1", Int);
 
-    private readonly IStore store;
+    private readonly IDatabase database;
 
-    public ReroutingStore(IStore store) => this.store = store;
+    public ReroutingStore(IDatabase database) => this.database = database;
 
     /// <summary>To be written with the change.</summary>
     public static Call Adding(RoutingChange change) => Add.With(
@@ -41,13 +41,13 @@ internal sealed class ReroutingStore
     public async Task<ImmutableArray<PendingRerouting>> PendingAsync(int limit, CancellationToken cancel)
     {
         var pending = ImmutableArray.CreateBuilder<PendingRerouting>();
-        await store.ReadAsync(cancel, new Query(Read.With(limit), row => pending.Add(new(row.Long(0), new RoutingChange(
+        await database.ReadAsync(cancel, new Query(Read.With(limit), row => pending.Add(new(row.Long(0), new RoutingChange(
             Enum.Parse<RoutingChangeKind>(row.Text(1), ignoreCase: true), row.OrganisationOrNull(2),
             [.. row.Text(3).Split(',', StringSplitOptions.RemoveEmptyEntries).Select(id => new PersonId(int.Parse(id, CultureInfo.InvariantCulture)))], new Text(row.Text(4)))))));
         return pending.ToImmutable();
     }
 
-    public Task RemoveAsync(IEnumerable<PendingRerouting> done, CancellationToken cancel) => store.WriteAsync([.. done.Select(one => Remove.With(one.Id))], cancel);
+    public Task RemoveAsync(IEnumerable<PendingRerouting> done, CancellationToken cancel) => database.WriteAsync([.. done.Select(one => Remove.With(one.Id))], cancel);
 
     /// <summary>The open cases whose work the change may concern. Whether it does, the engine says.</summary>
     public async Task<HashSet<CaseId>> CasesAsync(RoutingChange change, OrganisationDirectory directory, DateOnly today, CancellationToken cancel)
@@ -71,11 +71,11 @@ internal sealed class ReroutingStore
                 queries.AddRange(change.People.Select(person => Each(OfPerson.With(person))));
                 // a case that names somebody names a member of its own cell
                 var cells = new HashSet<OrganisationId>();
-                await store.ReadAsync(cancel, [.. change.People.Select(person => new Query(CellOf.With(person), row => cells.Add(row.Organisation(0))))]);
+                await database.ReadAsync(cancel, [.. change.People.Select(person => new Query(CellOf.With(person), row => cells.Add(row.Organisation(0))))]);
                 queries.AddRange(cells.Where(cell => directory.Find(cell) is { } found && OrganisationTypes.IsCell(directory.TypeAt(found.Id, today))).Select(cell => Each(Below(Open, cell))));
                 break;
         }
-        await store.ReadAsync(cancel, [.. queries]);
+        await database.ReadAsync(cancel, [.. queries]);
         return cases;
 
         Call Below(Statement statement, OrganisationId organisation)
@@ -86,7 +86,7 @@ internal sealed class ReroutingStore
     }
 
     /// <summary>Writes the changes of a day and moves the schedule on, both or neither; false when another host was first.</summary>
-    public Task<bool> AddDayAsync(string schedule, Instant due, Instant next, IEnumerable<RoutingChange> changes, CancellationToken cancel) => store.RunAsync(async session =>
+    public Task<bool> AddDayAsync(string schedule, Instant due, Instant next, IEnumerable<RoutingChange> changes, CancellationToken cancel) => database.RunAsync(async session =>
     {
         await session.TakeNumbersAsync(schedule, 0, 1);
         Instant? still = null;

@@ -6,7 +6,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.WorkItems;
 
 /// <summary>What a person has typed into a shared sheet: the sheet is one form, and is kept as one. It goes when nothing of it is left to send.</summary>
-public sealed class SheetDraftStore
+public sealed class SheetDraftStore(IDatabase database, TimeProvider time)
 {
     private static readonly Statement Read = new("select data, version, at from sheet_drafts where person = $1 and sheet_group = $2", Int, Str);
     private static readonly Statement Add = new("insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do nothing", Int, Str, Str, Long);
@@ -14,15 +14,10 @@ public sealed class SheetDraftStore
     private static readonly Statement Put = new("insert into sheet_drafts (person, sheet_group, data, version, at) values ($1, $2, $3, 1, $4) on conflict (person, sheet_group) do update set data = $3, version = sheet_drafts.version + 1, at = $4", Int, Str, Str, Long);
     private static readonly Statement Drop = new("delete from sheet_drafts where person = $1 and sheet_group = $2", Int, Str);
 
-    private readonly IStore store;
-    private readonly TimeProvider time;
-
-    internal SheetDraftStore(IStore store, TimeProvider time) => (this.store, this.time) = (store, time);
-
     public async Task<Draft?> FindAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default)
     {
         Draft? draft = null;
-        await store.ReadAsync(cancel, new Query(Read.With(person, sheet.ToString()), row => draft = new(JsonElement.Parse(row.Text(0)), row.Int(1), row.Instant(2))));
+        await database.ReadAsync(cancel, new Query(Read.With(person, sheet.ToString()), row => draft = new(JsonElement.Parse(row.Text(0)), row.Int(1), row.Instant(2))));
         return draft;
     }
 
@@ -37,8 +32,8 @@ public sealed class SheetDraftStore
             0 => Add.With(person, sheet.ToString(), typed.GetRawText(), now),
             { } version => Replace.With(person, sheet.ToString(), typed.GetRawText(), now, version),
         };
-        return (await store.WriteAsync([call], cancel))[0] == 0 ? null : seen is { } before ? new Draft(typed, before + 1, now) : await FindAsync(person, sheet, cancel);
+        return (await database.WriteAsync([call], cancel))[0] == 0 ? null : seen is { } before ? new Draft(typed, before + 1, now) : await FindAsync(person, sheet, cancel);
     }
 
-    public Task DropAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) => store.WriteAsync([Drop.With(person, sheet.ToString())], cancel);
+    public Task DropAsync(PersonId person, SheetKey sheet, CancellationToken cancel = default) => database.WriteAsync([Drop.With(person, sheet.ToString())], cancel);
 }

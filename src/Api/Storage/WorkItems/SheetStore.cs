@@ -31,7 +31,7 @@ public sealed record SheetTypist(PersonId Person, string Name, Instant At);
 public sealed record SheetProgress(SheetKey Sheet, int All, int Open, Instant Since);
 
 /// <summary>Shared sheets, read as a whole: a committee's list has thousands of rows.</summary>
-public sealed class SheetStore
+public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
 {
     /// <summary>So many states are read by one thread faster than by several.</summary>
     private const int Few = 60;
@@ -84,17 +84,12 @@ public sealed class SheetStore
         where o.id = $3 and c.unit_path >= $4 and c.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
         """, Str, Str, Case, Str, Str);
 
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-
-    internal SheetStore(IStore store, ReferenceDataCache register) => (this.store, this.register) = (store, register);
-
     /// <summary>The open rows that he has on the sheet, in no order.</summary>
     /// <param name="only">which of them; null: all</param>
     public async Task<IReadOnlyList<SheetWork>> ReadAsync(ReadScope scope, SheetKey sheet, Func<CaseId, int, bool>? only = null, CancellationToken cancel = default)
     {
         var found = new List<(int Item, byte[] State, Draft? Draft, bool Knows)>();
-        await store.ReadAsync(cancel, new Query(Rows.With(scope.Person, InboxStore.LostBy(scope), sheet.ToString()), row =>
+        await database.ReadAsync(cancel, new Query(Rows.With(scope.Person, InboxStore.LostBy(scope), sheet.ToString()), row =>
         {
             if (only?.Invoke(row.Case(6), row.Int(0)) != false)
                 found.Add((row.Int(0), row.Bytes(1), row.TextOrNull(2) is { } typed ? new Draft(JsonElement.Parse(typed), row.Int(3), row.Instant(4)) : null, ((Confidentiality)row.Int(5)).IsNeedToKnow()));
@@ -115,7 +110,7 @@ public sealed class SheetStore
     {
         var found = new List<SheetGone>(items.Count);
         if (items.Count == 0) return found;
-        await store.ReadAsync(cancel, [.. items.Select(item => new Query(Gone.With(scope.Person, InboxStore.LostBy(scope), item.Case, item.Item), row =>
+        await database.ReadAsync(cancel, [.. items.Select(item => new Query(Gone.With(scope.Person, InboxStore.LostBy(scope), item.Case, item.Item), row =>
         {
             var (opened, kind, organisation) = (row.Instant(4), row.Text(10), row.Organisation(9));
             var state = StoredCases.StateOf(row, 5) ?? new CaseState
@@ -146,10 +141,10 @@ public sealed class SheetStore
         }
         IEnumerable<Call> done = list.Campaign is { } campaign ? [DoneInCampaign.With(first, last, campaign, path, end)] : like.Select(one => DoneInPeriod.With(first, last, one, path, end));
         // what is open is read first, so that nothing is missed that is done in between
-        await store.ReadAsync(cancel,
+        await database.ReadAsync(cancel,
             [new Query(Waiting.With(first, last), row => Add(row, but.Contains((row.Case(0), row.Int(3), row.Int(4))) ? known : found)), .. done.Select(call => new Query(call, row => Add(row, found)))]);
         found.ExceptWith(known);
-        var states = await StoredCases.ReadAsync(queries => store.ReadAsync(cancel, queries), found.Select(one => one.Case));
+        var states = await StoredCases.ReadAsync(queries => database.ReadAsync(cancel, queries), found.Select(one => one.Case));
         return [.. found.Select(one => (states[one.Case], one.Step))];
     }
 
@@ -157,7 +152,7 @@ public sealed class SheetStore
     public async Task<IReadOnlyList<SheetTypist>> TypistsAsync(PersonId but, SheetKey sheet, Instant since, CancellationToken cancel = default)
     {
         var found = new List<SheetTypist>();
-        await store.ReadAsync(cancel, new Query(Typists.With(but, sheet.ToString(), since), row => found.Add(new(row.Person(0), row.Text(1), row.Instant(2)))));
+        await database.ReadAsync(cancel, new Query(Typists.With(but, sheet.ToString(), since), row => found.Add(new(row.Person(0), row.Text(1), row.Instant(2)))));
         return found;
     }
 
@@ -167,7 +162,7 @@ public sealed class SheetStore
     {
         var found = new List<SheetProgress>();
         if (sheets.Count == 0) return found;
-        await store.ReadAsync(cancel, [.. sheets.Select(sheet => new Query(Progress.With(campaign, path, SubCaseStore.EndOf(path), sheet.ToString()), row =>
+        await database.ReadAsync(cancel, [.. sheets.Select(sheet => new Query(Progress.With(campaign, path, SubCaseStore.EndOf(path), sheet.ToString()), row =>
         {
             if (row.Int(0) is > 0 and var all) found.Add(new(sheet, all, row.Int(1), row.Instant(2)));
         }))]);

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
 

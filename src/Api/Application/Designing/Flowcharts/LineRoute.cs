@@ -6,7 +6,7 @@ using Procedures.Definitions;
 namespace Procedures.Api.Application.Designing.Flowcharts;
 
 /// <summary>How a line runs from a port to the top of a card. The designer draws the same (<c>canvas/path.ts</c>); both are held to <c>tests/Examples/drawings</c>.</summary>
-internal static class LineRoute
+public static class LineRoute
 {
     private const double Corner = 10;
 

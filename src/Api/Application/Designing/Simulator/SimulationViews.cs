@@ -9,7 +9,6 @@ using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Deadlines;
 using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Simulation;
 using Procedures.Steps;
@@ -17,7 +16,7 @@ using Procedures.Steps;
 namespace Procedures.Api.Application.Designing.Simulator;
 
 /// <summary>Shows a story that was told, in the forms in which officials see a case. Pure.</summary>
-internal sealed class SimulationViews(ScenarioRun run, Definition definition, IReadOnlyDictionary<PersonId, string> userNames, Viewer administrator, Language language, MailAddresses addresses, ReferenceData current)
+public sealed class SimulationViews(ScenarioRun run, Definition definition, IReadOnlyDictionary<PersonId, string> userNames, Viewer administrator, Language language, MailAddresses addresses, ReferenceData current)
 {
     private SimulatedProvince Told => run.Province;
 

@@ -9,7 +9,7 @@ using Procedures.Simulation;
 namespace Procedures.Api.Application.Designing.Simulator;
 
 /// <summary>Tells stories of a procedure on the built-in scene or in a real cell: the real tree, people, calendar and rules. Nothing is written.</summary>
-internal sealed class Simulations(ReferenceDataCache register, PersonStore people)
+public sealed class Simulations(ReferenceDataCache register, PersonStore people)
 {
     public static readonly Refusal TooLong = new("simulation-too-long", "Mô phỏng mất quá nhiều thời gian nên đã dừng. Đề nghị rút ngắn kịch bản.", "The simulation took too long and was stopped. Shorten the story.");
     public static readonly Refusal NotACell = Refusal.At("given.unit", "not-a-cell", new("Đề nghị chọn một chi bộ đang hoạt động.", "Choose a cell that exists on that day."));

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Exports;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -13,23 +12,16 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>Gives out the forms as a workbook, and notes who took them.</summary>
-public sealed class FormFiles
+public sealed class FormFiles(FormQueries forms, IDatabase database, ReferenceDataCache register, CaseClock clock)
 {
-    private readonly FormQueries forms;
-    private readonly IStore store;
-    private readonly ReferenceDataCache register;
-    private readonly CaseClock clock;
-
-    internal FormFiles(FormQueries forms, IStore store, ReferenceDataCache register, CaseClock clock) => (this.forms, this.store, this.register, this.clock) = (forms, store, register, clock);
-
     /// <returns>the name of the file, or why there is none</returns>
     public async Task<(string? Name, Refusal? Refusal)> WriteAsync(Viewer viewer, OrganisationId unit, FigurePeriod period, Stream to, CancellationToken cancel = default)
     {
         // they are sent as they stand, whatever language the viewer reads
-        if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found) return (null, Problems.NotFound);
+        if (await forms.OfAsync(viewer, unit, period, Language.Vietnamese, cancel) is not { } found) return (null, Refusals.NotFound);
         var (tree, now) = (register.Current.Directory, clock.Now);
         FormWorkbook.Write(to, found, HeadingOf(unit, tree, now));
-        await store.RunAsync(async session =>
+        await database.RunAsync(async session =>
         {
             var number = await AuditLog.NextAsync(session);
             await session.CommitAsync([AuditLog.Adding(number, now, viewer.Person, viewer.Name, TakenLists.Act, new(Other: "biểu thống kê", Detail: $"{tree.NameOf(unit)}, {period.Name.Vi}"))]);

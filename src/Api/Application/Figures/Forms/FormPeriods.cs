@@ -4,7 +4,7 @@ using Procedures.Figures;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>Periods as addresses name them: 2026, 2026-H1, 2026-01-01..2026-11-20.</summary>
-internal static class FormPeriods
+public static class FormPeriods
 {
     /// <summary>For so many days after its end a period is the one that is worked on.</summary>
     private const int Reported = 45;

@@ -12,16 +12,9 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>Shows the forms of the level above to whoever sees the organisation. How many were expelled is told only where so few cannot be somebody.</summary>
-public sealed class FormQueries
+public sealed class FormQueries(FormReports reports, FigureLockStore locks, ReferenceDataCache register, Views views)
 {
     private const string SmallGroup = "stats.small-group";
-
-    private readonly FormReports reports;
-    private readonly FigureLockStore locks;
-    private readonly ReferenceDataCache register;
-    private readonly Views views;
-
-    internal FormQueries(FormReports reports, FigureLockStore locks, ReferenceDataCache register, Views views) => (this.reports, this.locks, this.register, this.views) = (reports, locks, register, views);
 
     /// <summary>Which organisation's forms somebody sees when he names none; null: he sees none that has forms.</summary>
     public OrganisationId? UnitOf(Viewer viewer, FigurePeriod period) => viewer.Posts.OrderBy(post => post.Path.Length).ThenBy(post => post.Organisation.Value)

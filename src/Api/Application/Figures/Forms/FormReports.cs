@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -7,16 +6,12 @@ using Procedures.Figures;
 using Procedures.Figures.Forms;
 using Procedures.Figures.Locks;
 using Procedures.Rules;
-using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>Brings together what the forms of a period are made of: the register, what was locked, and what people wrote down.</summary>
-internal sealed class FormReports(MemberBookCache members, FigureLockStore locks, FormFactStore noted, IStore store, ReferenceDataCache register, CaseClock clock)
+public sealed class FormReports(FigureEntryStore entries, MemberBookCache members, FigureLockStore locks, FormFactStore noted, ReferenceDataCache register, CaseClock clock)
 {
-    private static readonly Statement ReadTyped = new(
-        "select organisation, figure, number, source from figure_entries where kind = 'typed' and first_day = $1 and last_day = $2 order by id", Day, Day);
-
     /// <summary>What every organisation reports for a period, as it stands now.</summary>
     public async Task<ReportBook> BookAsync(FigurePeriod period, CancellationToken cancel = default)
     {
@@ -28,10 +23,9 @@ internal sealed class FormReports(MemberBookCache members, FigureLockStore locks
             Admissions = await noted.AdmissionsAsync(book.Moves(period).Where(move => move.Kind == MemberMoves.Admitted).Select(move => move.Person), cancel),
         };
         var locked = await locks.AllAsync(period, cancel);
-        var typed = new Dictionary<(OrganisationId, string), FigureEntry>();
-        await store.ReadAsync(cancel, new Query(ReadTyped.With(period.First, period.Last), row => typed[(row.Organisation(0), row.Text(1))] = new(FigureEntry.Typed, row.Text(1), period, row.IsNull(2) ? null : row.Long(2), row.Text(3))));
+        var typed = await entries.TypedAsync(period, cancel);
         return new(new PeriodBook(facts), new(
-            locked.ToDictionary(one => one.Key, one => one.Value.Figures), typed.Where(one => one.Value.Number is not null).ToLookup(one => one.Key.Item1, one => one.Value), await locks.ClosedBeforeAsync(period.First, cancel)));
+            locked.ToDictionary(one => one.Key, one => one.Value.Figures), typed.Where(one => one.Value.Number is not null).ToLookup(one => one.Key.Organisation, one => one.Value), await locks.ClosedBeforeAsync(period.First, cancel)));
     }
 
     /// <summary>That the ratings which a period reports may have ended with.</summary>

@@ -10,7 +10,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Figures.Forms;
 
 /// <summary>“Số liệu 6 tháng”: the board as a report that leaves one field to type, printed by a template like every paper.</summary>
-internal sealed class HalfYearPapers(BoardFigures board, PaperPress press, ReferenceDataCache register, CaseClock clock)
+public sealed class HalfYearPapers(BoardFigures board, PaperPress press, ReferenceDataCache register, CaseClock clock)
 {
     internal const string Template = "half-year-figures";
     private const string SmallGroup = "stats.small-group";

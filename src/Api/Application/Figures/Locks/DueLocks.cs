@@ -14,7 +14,7 @@ namespace Procedures.Api.Application.Figures.Locks;
 public sealed record DueLockView(OrganisationReference Unit, string Period, DateOnly LockBy, bool IsLate, string Address, (int Locked, int All) Below);
 
 /// <summary>Tells who keeps the figures of an organisation that a reporting day has come. Nobody is told between two of them.</summary>
-internal sealed class DueLocks(FigureLockStore locks, Views views)
+public sealed class DueLocks(FigureLockStore locks, Views views)
 {
     private const string HalfYearRule = "figures.lock", YearRule = "figures.year-lock";
 

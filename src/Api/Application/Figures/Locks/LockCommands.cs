@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Figures;
@@ -15,7 +13,7 @@ using Procedures.Running;
 namespace Procedures.Api.Application.Figures.Locks;
 
 /// <summary>Locks the figures of a period, and opens them again while nobody above has built on them. One act at a time over all hosts; each leaves an entry in the protocol.</summary>
-internal sealed class LockCommands(IStore store, ReferenceDataCache register, CaseClock clock, FormReports reports)
+public sealed class LockCommands(IDatabase database, ReferenceDataCache register, CaseClock clock, FormReports reports)
 {
     public const string Locked = "figures-locked", Reopened = "figures-reopened";
 
@@ -42,7 +40,7 @@ internal sealed class LockCommands(IStore store, ReferenceDataCache register, Ca
     {
         if (RefusalOf(by, unit) is { } refusal) return refusal;
         if (string.IsNullOrWhiteSpace(reason)) return Refusal.At("reason", "required", Refusal.ReasonMissing.Sentence);
-        return await store.RunAsync(async session =>
+        return await database.RunAsync(async session =>
         {
             var (number, now, tree) = (await AuditLog.NextAsync(session), clock.Now, register.Current.Directory);
             var (locked, answered) = (await FigureLockStore.WhoAsync(period, session.ReadAsync), false);
@@ -58,11 +56,11 @@ internal sealed class LockCommands(IStore store, ReferenceDataCache register, Ca
     private Refusal? RefusalOf(Viewer by, OrganisationId unit)
     {
         var tree = register.Current.Directory;
-        return tree.Find(unit) is null || !by.Sees(tree.PathAt(unit, by.Today)) ? Problems.NotFound : ReportingUnits.MayKeep(unit, by.Person, tree, by.Today) ? null : Refusal.NotAllowed;
+        return tree.Find(unit) is null || !by.Sees(tree.PathAt(unit, by.Today)) ? Refusals.NotFound : ReportingUnits.MayKeep(unit, by.Person, tree, by.Today) ? null : Refusal.NotAllowed;
     }
 
     /// <returns>null: somebody has locked or opened something since it was counted</returns>
-    private Task<int?> WriteAsync(Viewer by, OrganisationId unit, FigurePeriod period, ReportBook book, LockDecision decision, Idempotency? idempotency) => store.RunAsync<int?>(async session =>
+    private Task<int?> WriteAsync(Viewer by, OrganisationId unit, FigurePeriod period, ReportBook book, LockDecision decision, Idempotency? idempotency) => database.RunAsync<int?>(async session =>
     {
         var (number, now, answered) = (await AuditLog.NextAsync(session), clock.Now, false);
         if (idempotency is not null) await session.ReadAsync(AuditLog.Answered(idempotency, (_, _, _) => answered = true));
@@ -83,7 +81,7 @@ internal sealed class LockCommands(IStore store, ReferenceDataCache register, Ca
     private async Task<bool> WasAnsweredAsync(Idempotency? idempotency)
     {
         var answered = false;
-        if (idempotency is not null) await store.ReadAsync(default, AuditLog.Answered(idempotency, (_, _, _) => answered = true));
+        if (idempotency is not null) await database.ReadAsync(default, AuditLog.Answered(idempotency, (_, _, _) => answered = true));
         return answered;
     }
 

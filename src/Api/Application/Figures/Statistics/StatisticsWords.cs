@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Procedures.Api.Application.Figures.Statistics;
 
 /// <summary>Days and shares in words, the same on the drawing and in the table beside it.</summary>
-internal static class StatisticsWords
+public static class StatisticsWords
 {
     private static CultureInfo Culture(bool english) => CultureInfo.GetCultureInfo(english ? "en-GB" : "vi-VN");
 

@@ -29,7 +29,7 @@ public sealed record StepTimeView(string Step, string Name, int Done, int Open, 
 public sealed record StepStatisticsView(string Procedure, string Name, int Version, int Cases, IReadOnlyList<StatisticsVersion> Versions, IReadOnlyList<StepTimeView> Steps);
 
 /// <summary>How long the steps of a procedure take and how often they are late, counted over what the viewer may see: whoever sees fewer cases is told of fewer.</summary>
-internal sealed class StepStatistics(DefinitionVersionStore versions, DefinitionStore definitions, StepTimeStore times, ReferenceDataCache register, Views views)
+public sealed class StepStatistics(DefinitionVersionStore versions, DefinitionStore definitions, StepTimeStore times, ReferenceDataCache register, Views views)
 {
     /// <summary>From these shares on a step is sometimes and often late.</summary>
     public const decimal Sometimes = 0.1m, Often = 0.3m;

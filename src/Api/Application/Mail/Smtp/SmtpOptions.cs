@@ -1,5 +1,4 @@
 using System.Net;
-using static Procedures.Api.Host.Operation.StartFaults;
 
 namespace Procedures.Api.Application.Mail.Smtp;
 
@@ -63,6 +62,8 @@ public sealed record SmtpOptions
 
     internal static bool IsLoopback(string host) =>
         host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+
+    internal static string Both(string vi, string en) => $"{vi}\n{en}";
 }
 
 /// <summary>Client credentials with which the program gets its own access tokens (XOAUTH2); Microsoft 365 takes nothing else.</summary>
@@ -77,10 +78,10 @@ public sealed record SmtpOAuth
     internal IEnumerable<string> Problems(SmtpOptions smtp)
     {
         if (!Uri.TryCreate(TokenEndpoint, UriKind.Absolute, out var endpoint) || endpoint.Scheme != Uri.UriSchemeHttps && !(endpoint.Scheme == Uri.UriSchemeHttp && endpoint.IsLoopback))
-            yield return Both("Smtp:OAuth:TokenEndpoint phải là địa chỉ https cấp mã truy cập.", "Smtp:OAuth:TokenEndpoint must be the https address that gives out access tokens.");
+            yield return SmtpOptions.Both("Smtp:OAuth:TokenEndpoint phải là địa chỉ https cấp mã truy cập.", "Smtp:OAuth:TokenEndpoint must be the https address that gives out access tokens.");
         if (string.IsNullOrWhiteSpace(ClientId) || string.IsNullOrWhiteSpace(ClientSecret))
-            yield return Both("Smtp:OAuth:ClientId và Smtp:OAuth:ClientSecret phải đi cùng nhau.", "Smtp:OAuth:ClientId and Smtp:OAuth:ClientSecret belong together.");
-        if (string.IsNullOrWhiteSpace(smtp.UserName)) yield return Both("Smtp:OAuth cần Smtp:UserName là địa chỉ hộp thư gửi đi.", "Smtp:OAuth needs Smtp:UserName, the address of the mailbox that sends.");
-        if (smtp.Password is not null) yield return Both("Smtp:Password và Smtp:OAuth loại trừ nhau: đề nghị bỏ một.", "Smtp:Password and Smtp:OAuth exclude each other: leave one out.");
+            yield return SmtpOptions.Both("Smtp:OAuth:ClientId và Smtp:OAuth:ClientSecret phải đi cùng nhau.", "Smtp:OAuth:ClientId and Smtp:OAuth:ClientSecret belong together.");
+        if (string.IsNullOrWhiteSpace(smtp.UserName)) yield return SmtpOptions.Both("Smtp:OAuth cần Smtp:UserName là địa chỉ hộp thư gửi đi.", "Smtp:OAuth needs Smtp:UserName, the address of the mailbox that sends.");
+        if (smtp.Password is not null) yield return SmtpOptions.Both("Smtp:Password và Smtp:OAuth loại trừ nhau: đề nghị bỏ một.", "Smtp:Password and Smtp:OAuth exclude each other: leave one out.");
     }
 }

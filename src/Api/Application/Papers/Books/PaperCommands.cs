@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Database;
@@ -22,7 +21,7 @@ namespace Procedures.Api.Application.Papers.Books;
 /// Acts on registers of papers. One follows the other over all hosts; a number that a case takes at the same moment goes to one of the two, and the other is asked again.
 /// The line and its entry in the protocol are one commit.
 /// </summary>
-internal sealed partial class PaperCommands(IStore store, ReferenceDataCache register, CaseCommands cases, PaperSummaries summaries, PaperRegisterQueries queries, FileStore files, CaseClock clock)
+public sealed partial class PaperCommands(IDatabase database, ReferenceDataCache register, CaseCommands cases, PaperSummaries summaries, PaperRegisterQueries queries, FileStore files, CaseClock clock)
 {
     /// <summary>For how long a number is held: a rule value.</summary>
     public const string HoldRule = "papers.hold";
@@ -33,7 +32,7 @@ internal sealed partial class PaperCommands(IStore store, ReferenceDataCache reg
 
     public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> NoteAsync(Viewer viewer, PaperPlace place, PaperNote note, Idempotency? idempotency = null)
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Problems.NotFound);
+        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Refusals.NotFound);
         // a series begins with its first paper; one that is there is not begun again in small letters
         if ((await queries.SeriesAsync(place.Issuer)).FirstOrDefault(one => string.Equals(one, place.Series, StringComparison.OrdinalIgnoreCase)) is { } there) place = place with { Series = there };
         else if (!Symbol().IsMatch(place.Series)) return (null, Refusal.At("series", "invalid", new("Đề nghị ghi ký hiệu của sổ, ví dụ CV/ĐU.", "Give the series, e.g. CV/ĐU.")));
@@ -81,7 +80,7 @@ internal sealed partial class PaperCommands(IStore store, ReferenceDataCache reg
     /// <summary>A paper that has not gone out is given up. In its case the step that issued it is due again.</summary>
     public async Task<(PaperActAnswer? Answer, Refusal? Refusal)> CancelAsync(Viewer viewer, PaperPlace place, string number, string? reason, Idempotency? idempotency = null)
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Problems.NotFound);
+        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Refusals.NotFound);
         if (string.IsNullOrWhiteSpace(reason)) return (null, ReasonMissing);
         var query = new PaperQuery(place.Issuer.Value, place.Series, place.Book);
         if (await queries.OneAsync(viewer, query, number, Language.Vietnamese) is not var (line, _) || line.IsRestricted) return (null, NoSuchNumber);
@@ -184,13 +183,13 @@ internal sealed partial class PaperCommands(IStore store, ReferenceDataCache reg
     /// <param name="number">what it is about; null: the book</param>
     private async Task<(PaperActAnswer? Answer, Refusal? Refusal)> WriteAsync(Viewer viewer, PaperPlace place, string? number, Idempotency? idempotency, Func<PaperBookKeeping, Task<Refusal?>> act)
     {
-        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Problems.NotFound);
+        if (!viewer.KeepsPapersOf(place.Issuer, register.Current.Directory)) return (null, Refusals.NotFound);
         // whoever asks for a number that is taken hears by which paper
         if (number is not null) await summaries.WriteAsync(place.Book is { } begins ? new(place.Issuer, place.Series, begins) : await queries.OpenAsync(place.Issuer, place.Series), number);
         for (var tries = 1; ; tries++)
             try
             {
-                return await store.RunAsync(session => OnceAsync(session, viewer, place, idempotency, act), alone: true);
+                return await database.RunAsync(session => OnceAsync(session, viewer, place, idempotency, act), alone: true);
             }
             catch (LostRace) when (tries < MostTries)
             {
@@ -213,7 +212,7 @@ internal sealed partial class PaperCommands(IStore store, ReferenceDataCache reg
         return (new([.. book.Named], [.. book.Odd.Select(odd => odd.Vi)]), null);
     }
 
-    private Task Read(Query[] read) => store.ReadAsync(default, read);
+    private Task Read(Query[] read) => database.ReadAsync(default, read);
 
     private static Refusal ReasonMissing { get; } = Refusal.At("reason", Refusal.ReasonMissing.Code, Refusal.ReasonMissing.Sentence);
 

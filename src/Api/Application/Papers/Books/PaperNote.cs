@@ -6,13 +6,13 @@ namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>The book that an act is about.</summary>
 /// <param name="Book">null: the one into which papers of today go</param>
-internal sealed record PaperPlace(OrganisationId Issuer, string Series, int? Book = null);
+public sealed record PaperPlace(OrganisationId Issuer, string Series, int? Book = null);
 
 /// <summary>Numbers of which somebody says what became of them.</summary>
 /// <param name="Numbers">as they are typed: "30", "19–21"</param>
 /// <param name="State">outside, cancelled, unused, or <see cref="Before"/></param>
 /// <param name="IsSure">a number far ahead is meant</param>
-internal sealed record PaperNote(string Numbers, string State, DateOnly? Date, string? Kind, string? About, string? Signer, string? Recipients, string? KeptAt, string? Remark, bool IsSure = false)
+public sealed record PaperNote(string Numbers, string State, DateOnly? Date, string? Kind, string? About, string? Signer, string? Recipients, string? KeptAt, string? Remark, bool IsSure = false)
 {
     /// <summary>They were used before the program numbered in the book.</summary>
     public const string Before = "before";
@@ -35,7 +35,7 @@ internal sealed record PaperNote(string Numbers, string State, DateOnly? Date, s
 }
 
 /// <summary>What may be put right of a line. Number, day and signer are those of the paper: another paper corrects them.</summary>
-internal sealed record PaperCorrection(string? About, string? Recipients, string? KeptAt, string? Reason);
+public sealed record PaperCorrection(string? About, string? Recipients, string? KeptAt, string? Reason);
 
 /// <summary>What people write into a line of a register.</summary>
 internal static class PaperWriting

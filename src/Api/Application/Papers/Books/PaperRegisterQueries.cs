@@ -20,7 +20,7 @@ namespace Procedures.Api.Application.Papers.Books;
 public sealed record PaperQuery(int? Organisation = null, string? Series = null, int? Book = null, string? State = null, string? Q = null, DateOnly? From = null, DateOnly? To = null);
 
 /// <summary>Registers of papers as those read them who keep them.</summary>
-internal sealed class PaperRegisterQueries(IStore store, ReferenceDataCache register, PaperLineStore lines, PaperSummaries summaries, PaperBookCommands begun, UserStore protocol, PaperQueries papers, FileStore files, CaseClock clock)
+public sealed class PaperRegisterQueries(IDatabase database, ReferenceDataCache register, PaperLineStore lines, PaperSummaries summaries, PaperBookCommands begun, UserStore protocol, PaperQueries papers, FileStore files, CaseClock clock)
 {
     /// <summary>Whose registers he keeps: his own, and those of the cells for which his office enters.</summary>
     public async Task<IReadOnlyList<PaperIssuerView>> IssuersAsync(Viewer viewer, Language language, CancellationToken cancel = default)
@@ -115,9 +115,9 @@ internal sealed class PaperRegisterQueries(IStore store, ReferenceDataCache regi
     }
 
     public async Task<PaperBook> OpenAsync(OrganisationId issuer, string series, CancellationToken cancel = default) =>
-        (await PaperBookStore.OpenAsync(queries => store.ReadAsync(cancel, queries), issuer, series, clock.Today, register.Current.Directory.Find(issuer)?.Term?.From)).Book;
+        (await PaperBookStore.OpenAsync(queries => database.ReadAsync(cancel, queries), issuer, series, clock.Today, register.Current.Directory.Find(issuer)?.Term?.From)).Book;
 
-    private Task<PaperLedger> LedgerAsync(PaperBook book, CancellationToken cancel) => PaperLedgerStore.ReadAsync(queries => store.ReadAsync(cancel, queries), book);
+    private Task<PaperLedger> LedgerAsync(PaperBook book, CancellationToken cancel) => PaperLedgerStore.ReadAsync(queries => database.ReadAsync(cancel, queries), book);
 
     private PaperIssuerView Issuer(OrganisationId id, Language language) =>
         new(id.Value, language == Language.English ? register.Current.Directory.NameOf(id, english: true) : CommitteeNames.Of(register.Current.Directory.NameOf(id)));

@@ -13,7 +13,7 @@ public sealed record PaperIssuerView(int Id, string Name);
 /// <param name="Paper">its name in the addresses of the case</param>
 public sealed record PaperCaseView(string Id, string Number, string? Paper)
 {
-    internal string Address => $"/cases/{Id}{(Paper is null ? "" : $"/papers/{Paper}")}";
+    public string Address => $"/cases/{Id}{(Paper is null ? "" : $"/papers/{Paper}")}";
 }
 
 /// <summary>A scan of the signed paper.</summary>

@@ -5,7 +5,7 @@ using Procedures.Organisations;
 namespace Procedures.Api.Application.Papers.Books;
 
 /// <summary>Who reads and keeps the registers of papers: clerk, officers and secretary of the issuer. Who enters the work of a cell on its behalf keeps its books, too.</summary>
-internal static class PaperRights
+public static class PaperRights
 {
     /// <summary>Whether he keeps any: then the page stands in his menu.</summary>
     public static bool KeepsPapers(this Viewer viewer) => viewer.Posts.Any(Keeps);

@@ -16,7 +16,7 @@ namespace Procedures.Api.Application.Papers.Books;
 /// Writes into the register what papers of cases say of themselves: type, what they are about, who signed, who gets them. Read from the paper as somebody reads it who
 /// sees the whole province and belongs to no circle, once, when the register is opened; the step that issues a paper does not wait for it.
 /// </summary>
-internal sealed class PaperSummaries(IStore store, PaperLineStore lines, CaseStore cases, PaperQueries papers, Views views, ReferenceDataCache register, CaseClock clock)
+public sealed class PaperSummaries(IDatabase database, PaperLineStore lines, CaseStore cases, PaperQueries papers, Views views, ReferenceDataCache register, CaseClock clock)
 {
     /// <summary>What a page shows: nobody waits for more.</summary>
     private const int Page = 50;
@@ -47,7 +47,7 @@ internal sealed class PaperSummaries(IStore store, PaperLineStore lines, CaseSto
         var calls = new List<Call>();
         foreach (var one in untold)
             if (await ReadAsync(anybody, one, cancel) is { } row) calls.Add(PaperLedgerStore.Describing(row));
-        if (calls.Count > 0) await store.WriteAsync(calls, cancel);
+        if (calls.Count > 0) await database.WriteAsync(calls, cancel);
     }
 
     private async Task<PaperRow?> ReadAsync(Viewer anybody, UnsummarisedPaper one, CancellationToken cancel)

@@ -4,7 +4,6 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Host.Access;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 

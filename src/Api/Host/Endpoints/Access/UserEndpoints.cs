@@ -4,7 +4,7 @@ using Procedures.Api.Host.Access;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Running;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Access;
 
@@ -52,7 +52,7 @@ internal static class UserEndpoints
     }
 
     private static async Task<Results<Ok<UserView>, ProblemHttpResult>> One(int person, Asking asking, UserQueries reads, HttpContext http) =>
-        await reads.OneAsync(asking.Viewer, new PersonId(person), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        await reads.OneAsync(asking.Viewer, new PersonId(person), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static NoteAbsence Absence(PersonId person, AbsenceRequest request) =>
         new(person, request.From ?? default, request.To ?? default, request.Substitute is { } substitute ? new PersonId(substitute) : null);

@@ -6,6 +6,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Cases.Content;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Rules;
@@ -17,8 +17,6 @@ internal sealed record StopRequest(string? Reason = null);
 /// <summary>What the web designer asks for beside Elsa's API; for administrators.</summary>
 internal static class DesignerEndpoints
 {
-    public static IServiceCollection AddDesigner(this IServiceCollection services) => services.AddSingleton<PublishingWork>().AddSingleton<Patterns>();
-
     public static void MapDesigner(this IEndpointRouteBuilder routes)
     {
         var designer = routes.MapGroup("/api/designer").RequireAuthorization(Policies.Administrator).WithTags("Designer");

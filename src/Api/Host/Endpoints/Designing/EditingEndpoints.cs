@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
@@ -81,7 +80,7 @@ internal static class EditingEndpoints
         if (role is null || !directory.Roles.IsKnown(role)) return Problems.Of(Refusal.At("role", "unknown-role", new("Không có chức danh này.", "There is no such post.")), http);
         if (of is not null && !Places.IsKnown(of)) return Problems.Of(Refusal.At("of", "unknown-place", new("Không có nơi này.", "There is no such place.")), http);
         OrganisationId[] cells = [.. directory.WithinAt(directory.Root, context.Today).Where(id => OrganisationTypes.IsCell(directory.TypeAt(id, context.Today)))];
-        if (cells.Length == 0 || (unit is { } asked && directory.Find(new OrganisationId(asked)) is null)) return Problems.Of(Problems.NotFound, http);
+        if (cells.Length == 0 || (unit is { } asked && directory.Find(new OrganisationId(asked)) is null)) return Problems.Of(Refusals.NotFound, http);
         var shown = unit is { } one ? new OrganisationId(one) : cells[0];
         var held = new Dictionary<OrganisationId, bool>();
         var place = PlaceAt(of ?? Places.Cell, shown);

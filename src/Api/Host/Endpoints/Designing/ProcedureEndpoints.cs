@@ -1,17 +1,16 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Flowcharts;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
 /// <summary>The published procedures over HTTP.</summary>
 internal static class ProcedureEndpoints
 {
-    public static IServiceCollection AddDefinitions(this IServiceCollection services) => services.AddSingleton<ProcedureQueries>();
-
     public static void MapProcedures(this IEndpointRouteBuilder routes)
     {
         var procedures = routes.MapGroup("/api/procedures").RequireAuthorization(Policies.SignedIn).WithTags("Procedures");
@@ -21,8 +20,8 @@ internal static class ProcedureEndpoints
     }
 
     private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> One(string id, Asking asking, ProcedureQueries reads, int? organisation, HttpContext http) =>
-        await reads.OneAsync(asking.Viewer, id, asking.Language, organisation) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        await reads.OneAsync(asking.Viewer, id, asking.Language, organisation) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static Results<Ok<FlowchartView>, ProblemHttpResult> Drawing(string id, Asking asking, ProcedureQueries reads, HttpContext http) =>
-        reads.Flowchart(asking.Viewer, id, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        reads.Flowchart(asking.Viewer, id, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 }

@@ -3,10 +3,11 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Designing;
 
@@ -56,7 +57,7 @@ internal static class PublishingEndpoints
     private static async Task<Results<Ok<Page<VersionView>>, ProblemHttpResult>> Versions(string id, Asking asking, DefinitionVersionStore versions, PublicationStore publications, HttpContext http)
     {
         var all = await versions.OfAsync(id);
-        if (all.IsEmpty) return Problems.Of(Problems.NotFound, http);
+        if (all.IsEmpty) return Problems.Of(Refusals.NotFound, http);
         var counts = await publications.CountAsync(id, asking.Viewer.ForReads());
         return TypedResults.Ok(new Page<VersionView>([.. all.Select(version =>
         {

@@ -8,6 +8,7 @@ using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Simulation;
@@ -38,7 +39,7 @@ internal static class SimulatorEndpoints
     private static readonly Refusal ReadOnly = new("shipped-scenario", "Kịch bản đi kèm hệ thống không sửa được. Đề nghị lưu với tên khác.", "A story that comes with the system cannot be changed. Save it under another name.");
     private static readonly Refusal BadName = Refusal.At("name", "invalid", new("Tên kịch bản dài tối đa 80 ký tự và không có dấu gạch chéo.", "A story's name has 80 characters at most and no slash."));
 
-    public static IServiceCollection AddSimulator(this IServiceCollection services) => services.AddSingleton<Simulations>().AddSingleton<SimulatorDesk>();
+    public static IServiceCollection AddSimulator(this IServiceCollection services) => services.AddSingleton<SimulatorDesk>();
 
     public static void MapSimulator(this IEndpointRouteBuilder routes)
     {
@@ -140,7 +141,7 @@ internal static class SimulatorEndpoints
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Delete(string id, string name, ScenarioStore scenarios, HttpContext http) =>
         scenarios.IsShipped(id, name) ? Problems.Of(ReadOnly, http)
-        : await scenarios.DeleteAsync(id, name, http.RequestAborted) ? TypedResults.NoContent() : Problems.Of(Problems.NotFound, http);
+        : await scenarios.DeleteAsync(id, name, http.RequestAborted) ? TypedResults.NoContent() : Problems.Of(Refusals.NotFound, http);
 
     /// <summary>A whole scenario file, or one variant alone: what is given, and the steps.</summary>
     private static (Scenario? Scenario, Refusal? Refusal) Read(string procedure, JsonElement? given, string name = "Thử")
@@ -180,8 +181,8 @@ internal sealed class SimulatorDesk(Simulations simulations, DefinitionStore def
     public async Task<(Tried? Tried, Refusal? Refusal)> DefinitionAsync(string procedure, JsonElement? drawn, string? version, CancellationToken cancel)
     {
         if (drawn is { ValueKind: JsonValueKind.Object }) return CheckEndpoints.Read(drawn, out var document) is { } refused ? (null, refused) : Read(document!);
-        if (version is null) return register.Current.Definitions.LatestDrawn(procedure) is { } latest ? (new(latest, []), null) : (null, Problems.NotFound);
-        return await definitions.JsonAsync(version, cancel) is { } json ? Read(WorkflowDocument.Parse(json)) : (null, Problems.NotFound);
+        if (version is null) return register.Current.Definitions.LatestDrawn(procedure) is { } latest ? (new(latest, []), null) : (null, Refusals.NotFound);
+        return await definitions.JsonAsync(version, cancel) is { } json ? Read(WorkflowDocument.Parse(json)) : (null, Refusals.NotFound);
     }
 
     private static (Tried? Tried, Refusal? Refusal) Read(WorkflowDocument document)

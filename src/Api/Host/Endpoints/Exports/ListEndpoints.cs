@@ -6,6 +6,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Shared.Lists;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Exports;
@@ -37,7 +38,7 @@ internal static class ListEndpoints
     {
         var (file, refusal) = await MakeAsync(list, http.Request.Query.FilterOf(words), purpose, asking, lists, http);
         if (file is not null) return file;
-        if (refusal == Problems.NotFound) return TypedResults.NotFound();
+        if (refusal == Refusals.NotFound) return TypedResults.NotFound();
         // whoever has not been asked yet has done nothing wrong
         var wrong = refusal == TakenLists.PurposeMissing && purpose is null ? null : refusal!.Code;
         return TypedResults.LocalRedirect(Addresses.With($"/lists/{Uri.EscapeDataString(list)}/excel", [.. http.Request.Query.Where(one => one.Key != ListAddresses.Wrong).Select(one => (one.Key, (string?)one.Value.ToString())), (ListAddresses.Wrong, wrong)]));

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 
 namespace Procedures.Api.Host.Endpoints.Figures;
@@ -26,17 +27,17 @@ internal static class FigureEndpoints
     }
 
     private static async Task<Results<Ok<FigureBoardView>, ProblemHttpResult>> Board(int? unit, string? period, string? by, Asking asking, FigureQueries figures, HttpContext http) =>
-        await figures.BoardAsync(asking.Viewer, new FigureQuery(unit, period, by), asking.Language, http.RequestAborted) is { } board ? TypedResults.Ok(board) : Problems.Of(Problems.NotFound, http);
+        await figures.BoardAsync(asking.Viewer, new FigureQuery(unit, period, by), asking.Language, http.RequestAborted) is { } board ? TypedResults.Ok(board) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<FigureListView>, ProblemHttpResult>> List(string figure, int? unit, string? period, bool? missing, string? cursor, Asking asking, FigureLists lists, HttpContext http) =>
-        await lists.OfAsync(asking.Viewer, figure, unit, period, missing == true, cursor, asking.Language, cancel: http.RequestAborted) is { } list ? TypedResults.Ok(list) : Problems.Of(Problems.NotFound, http);
+        await lists.OfAsync(asking.Viewer, figure, unit, period, missing == true, cursor, asking.Language, cancel: http.RequestAborted) is { } list ? TypedResults.Ok(list) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<HomeView>, ProblemHttpResult>> Home(Asking asking, HomeQueries home, HttpContext http) =>
-        await home.OfAsync(asking.Viewer, asking.Language, http.RequestAborted) is { } view ? TypedResults.Ok(view) : Problems.Of(Problems.NotFound, http);
+        await home.OfAsync(asking.Viewer, asking.Language, http.RequestAborted) is { } view ? TypedResults.Ok(view) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Write(FigureEntryRequest request, Asking asking, FigureEntries entries, HttpContext http)
     {
-        if (request.Kind is not (FigureEntry.Target or FigureEntry.Typed) || FormPeriods.Parse(request.Period) is not { } period || request.Figure is not { Length: > 0 and <= 60 }) return Problems.Of(Problems.BadRequest, http);
+        if (request.Kind is not (FigureEntry.Target or FigureEntry.Typed) || FormPeriods.Parse(request.Period) is not { } period || request.Figure is not { Length: > 0 and <= 60 }) return Problems.Of(Refusals.BadRequest, http);
         return await entries.AddAsync(asking.Viewer, new(request.Unit), request.Kind, request.Figure, period, request.Number, request.Source ?? "", http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
     }
 }

@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Figures.Forms;
 using Procedures.Api.Application.Figures.Locks;
 using Procedures.Api.Host.Endpoints.Exports;
@@ -8,9 +7,6 @@ using Procedures.Api.Host.Endpoints.Papers;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Figures;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Figures;
 
@@ -19,11 +15,6 @@ namespace Procedures.Api.Host.Endpoints.Figures;
 /// <summary>The forms of the level above over HTTP. Everybody may ask; shown is his own organisation and below.</summary>
 internal static class FormEndpoints
 {
-    public static IServiceCollection AddForms(this IServiceCollection services) => services
-        .AddSingleton<FormFactStore>().AddSingleton<FigureLockStore>().AddSingleton<FormReports>().AddSingleton<LockCommands>().AddSingleton<DueLocks>().AddSingleton<HalfYearPapers>()
-        .AddSingleton(it => new FormQueries(it.GetRequiredService<FormReports>(), it.GetRequiredService<FigureLockStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<Views>()))
-        .AddSingleton(it => new FormFiles(it.GetRequiredService<FormQueries>(), it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>()));
-
     public static void MapForms(this IEndpointRouteBuilder routes)
     {
         var forms = routes.MapGroup("/api/figures/forms").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
@@ -48,7 +39,7 @@ internal static class FormEndpoints
     public sealed record LockAnswer(int Organisations);
 
     private static async Task<Results<Ok<FormsView>, ProblemHttpResult>> One(int? unit, string? period, Asking asking, FormQueries forms, HttpContext http) =>
-        Asked(unit, period, asking, forms) is var (at, of) && await forms.OfAsync(asking.Viewer, at, of, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        Asked(unit, period, asking, forms) is var (at, of) && await forms.OfAsync(asking.Viewer, at, of, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelOfApi(FormFileRequest request, Asking asking, FormQueries forms, FormFiles files, HttpContext http) =>
         ExcelAsync(request.Unit, request.Period, asking, forms, files, http);
@@ -58,7 +49,7 @@ internal static class FormEndpoints
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExcelAsync(int? unit, string? period, Asking asking, FormQueries forms, FormFiles files, HttpContext http)
     {
-        if (Asked(unit, period, asking, forms) is not var (at, of)) return Problems.Of(Problems.NotFound, http);
+        if (Asked(unit, period, asking, forms) is not var (at, of)) return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         var (file, refusal) = await SheetAnswers.DownloadAsync(to => files.WriteAsync(asking.Viewer, at, of, to, http.RequestAborted));
         return file is not null ? file : Problems.Of(refusal!, http);
@@ -66,17 +57,17 @@ internal static class FormEndpoints
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Word(int? unit, string? period, Asking asking, FormQueries forms, HalfYearPapers papers, HttpContext http) =>
         Asked(unit, period, asking, forms) is var (at, of) && await papers.PrintAsync(asking.Viewer, at, of, http.RequestAborted) is { } html
-            ? WordAnswers.Download(http, $"Số liệu {of.Name.Vi}", [new(html)]) : Problems.Of(Problems.NotFound, http);
+            ? WordAnswers.Download(http, $"Số liệu {of.Name.Vi}", [new(html)]) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<LockAnswer>, ProblemHttpResult>> Lock(FormLockRequest request, Asking asking, FormQueries forms, LockCommands acts, HttpContext http)
     {
-        if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of)) return Problems.Of(Problems.NotFound, http);
+        if (Asked(request.Unit, request.Period, asking, forms) is not var (at, of)) return Problems.Of(Refusals.NotFound, http);
         var (units, refusal) = await acts.LockAsync(asking.Viewer, at, of, request.ForThoseBelow, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
         return refusal is null ? TypedResults.Ok(new LockAnswer(units)) : Problems.Of(refusal, http);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Reopen(ReopenRequest request, Asking asking, FormQueries forms, LockCommands acts, HttpContext http) =>
-        Asked(request.Unit, request.Period, asking, forms) is not var (at, of) ? Problems.Of(Problems.NotFound, http)
+        Asked(request.Unit, request.Period, asking, forms) is not var (at, of) ? Problems.Of(Refusals.NotFound, http)
             : await acts.ReopenAsync(asking.Viewer, at, of, request.Reason, http.IdempotencyOf(asking.Viewer)) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent();
 
     /// <summary>Whose forms of which period; null where there are none.</summary>

@@ -1,17 +1,15 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Figures.Statistics;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Figures;
 
 /// <summary>What the cases say together. Everybody may ask; counted is what he may see.</summary>
 internal static class StatisticsEndpoints
 {
-    public static IServiceCollection AddStatistics(this IServiceCollection services) => services.AddSingleton<StepStatistics>().AddSingleton<DisciplineFigures>().AddSingleton<ITakenList, StepTimeList>();
-
     public static void MapStatistics(this IEndpointRouteBuilder routes)
     {
         var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Statistics");
@@ -21,5 +19,5 @@ internal static class StatisticsEndpoints
     }
 
     private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> Steps(string procedure, string? version, Asking asking, StepStatistics reads, HttpContext http) =>
-        await reads.OfAsync(asking.Viewer, procedure, version, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        await reads.OfAsync(asking.Viewer, procedure, version, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 }

@@ -1,11 +1,13 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Imports;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
+using Procedures.Organisations.Matching;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Imports;
@@ -45,7 +47,7 @@ internal static class ImportEndpoints
     private static async Task<Results<Created<ImportView>, ProblemHttpResult>> Upload(string? kind, string? name, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http)
     {
         if (KindOf(kind) is not { } asked) return Problems.Of(UnknownKind, http);
-        if (http.Request.ContentLength > ListFiles.MaxBytes) return Problems.Of(Problems.TooLarge, http);
+        if (http.Request.ContentLength > ListFiles.MaxBytes) return Problems.Of(Refusals.TooLarge, http);
         var (number, refusal) = await acts.UploadAsync(asking.Viewer, asked, http.Request.Body, name ?? "tep", http.RequestAborted);
         return refusal is not null ? Problems.Of(refusal, http) : TypedResults.Created($"/api/imports/{number}", (await reads.OneAsync(asking.Viewer, number, asking.Language))!);
     }
@@ -53,19 +55,19 @@ internal static class ImportEndpoints
     private static Task<Results<Ok<ImportView>, ProblemHttpResult>> One(int number, Asking asking, ImportQueries reads, HttpContext http) => AnswerAsync(number, null, asking, reads, http);
 
     private static async Task<Results<Ok<Page<ImportRowView>>, ProblemHttpResult>> Rows(int number, string? state, string? cursor, Asking asking, ImportQueries reads, HttpContext http) =>
-        await reads.RowsAsync(asking.Viewer, number, state, cursor, asking.Language) is { } page ? TypedResults.Ok(page) : Problems.Of(Problems.NotFound, http);
+        await reads.RowsAsync(asking.Viewer, number, state, cursor, asking.Language) is { } page ? TypedResults.Ok(page) : Problems.Of(Refusals.NotFound, http);
 
     /// <summary>The lines with errors as a workbook, to be mended and dropped again.</summary>
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Errors(int number, Asking asking, ImportCommands acts, HttpContext http)
     {
         using var made = new MemoryStream();
-        if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, http.RequestAborted)) return Problems.Of(Problems.NotFound, http);
+        if (!await acts.WriteErrorsAsync(asking.Viewer, number, made, asking.Language, http.RequestAborted)) return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         return TypedResults.File(made.ToArray(), SheetWriter.ContentType, $"dong-loi-{number}.xlsx");
     }
 
     private static async Task<Results<Ok<ImportView>, ProblemHttpResult>> AnswerAsync(int number, Refusal? refusal, Asking asking, ImportQueries reads, HttpContext http) =>
-        refusal is not null ? Problems.Of(refusal, http) : await reads.OneAsync(asking.Viewer, number, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        refusal is not null ? Problems.Of(refusal, http) : await reads.OneAsync(asking.Viewer, number, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static ListKind? KindOf(string? kind) => kind switch { "organisations" => ListKind.Organisations, "members" => ListKind.Members, _ => null };
 

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Host.Endpoints.Exports;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Portal.Access;
+using Procedures.Organisations.Matching;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Imports;

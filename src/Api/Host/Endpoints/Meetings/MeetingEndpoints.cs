@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Meetings;
 using Procedures.Api.Portal.Access;
 
@@ -8,8 +7,6 @@ namespace Procedures.Api.Host.Endpoints.Meetings;
 /// <summary>How cells keep their meetings. Everybody may ask; counted is what he may see.</summary>
 internal static class MeetingEndpoints
 {
-    public static IServiceCollection AddMeetings(this IServiceCollection services) => services.AddSingleton<MeetingFigures>().AddSingleton<ITakenList, MeetingList>();
-
     public static void MapMeetings(this IEndpointRouteBuilder routes) =>
         routes.MapGroup("/api/meetings").RequireAuthorization(Policies.SignedIn).WithTags("Meetings").MapGet("figures", Figures);
 

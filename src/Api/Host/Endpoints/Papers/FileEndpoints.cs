@@ -4,7 +4,7 @@ using Procedures.Api.Application.Papers;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
@@ -12,13 +12,7 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 /// <summary>Files of cases: staged as they come, linked by the step that names them, given back as attachments and never shown in place.</summary>
 internal static class FileEndpoints
 {
-    public const long DefaultMost = 20 * 1024 * 1024;
-
-    public static readonly Refusal WrongType = new("wrong-file-type", "Chỉ nhận tệp PDF, ảnh (PNG, JPEG) và văn bản (DOCX, XLSX, ODT).", "Only PDF, images (PNG, JPEG) and documents (DOCX, XLSX, ODT) are taken.");
     public static readonly Refusal Empty = new("empty-file", "Tệp này trống.", "The file is empty.");
-
-    public static IServiceCollection AddDocuments(this IServiceCollection services) => services
-        .AddSingleton(provider => new PaperPress(provider.GetRequiredService<ShippedFiles>().Shipped)).AddSingleton<ListedCases>().AddSingleton<PaperCodes>().AddSingleton<ScanCommands>().AddSingleton<PaperQueries>().AddSingleton<SimulatedPapers>().AddSingleton<TemplateTrials>();
 
     public static void MapFiles(this IEndpointRouteBuilder routes)
     {
@@ -29,24 +23,18 @@ internal static class FileEndpoints
         routes.MapGet("/files/{id}", Download).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 
-    private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(Asking asking, FileStore files, IConfiguration configuration, HttpContext http, string? name)
+    private static async Task<Results<Created<StoredFile>, ProblemHttpResult>> Upload(Asking asking, FileCommands files, HttpContext http, string? name)
     {
-        var most = configuration.GetValue("Files:MaxBytes", DefaultMost);
-        if (http.Request.ContentLength > most) return Problems.Of(Problems.TooLarge, http);
+        if (http.Request.ContentLength > files.MaxBytes) return Problems.Of(Refusals.TooLarge, http);
         if (http.Request.ContentLength == 0) return Problems.Of(Empty, http);
         var asked = name ?? (http.Request.Headers["X-File-Name"].ToString() is { Length: > 0 } header ? Uri.UnescapeDataString(header) : "tep");
-        return await files.SaveAsync(http.Request.Body, asked, asking.Viewer.Person, most, cancel: http.RequestAborted) switch
-        {
-            FileSaving.Saved { File: var file } => TypedResults.Created($"/api/files/{file.Id}", file),
-            FileSaving.TooLarge => Problems.Of(Problems.TooLarge, http),
-            FileSaving.TooMuch => Problems.Of(UploadAllowances.Spent, http),
-            _ => Problems.Of(WrongType, http),
-        };
+        var (file, refusal) = await files.SaveAsync(asking.Viewer, http.Request.Body, asked, http.RequestAborted);
+        return file is null ? Problems.Of(refusal!, http) : TypedResults.Created($"/api/files/{file.Id}", file);
     }
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Download(string id, Asking asking, FileStore files, HttpContext http)
     {
-        if (await files.FindAsync(asking.Viewer.ForReads(), id) is not { } file) return Problems.Of(Problems.NotFound, http);
+        if (await files.FindAsync(asking.Viewer.ForReads(), id) is not { } file) return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
         http.Response.ContentLength = file.Size;

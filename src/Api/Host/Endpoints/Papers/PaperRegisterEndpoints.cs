@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
@@ -7,7 +6,7 @@ using Procedures.Api.Portal.Papers.Books;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Papers;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
@@ -22,9 +21,6 @@ internal static class PaperRegisterEndpoints
     /// <param name="Version">of the line as it was shown; without it nobody looks whether it has changed</param>
     public sealed record NumberRequest(int Organisation, string? Series, int? Book, string? Number, string? Reason, int? Version = null, string? About = null, string? Recipients = null, string? KeptAt = null, string? By = null, string? File = null);
     public sealed record CloseRequest(int Organisation, string? Series, int? Book);
-
-    public static IServiceCollection AddPaperRegister(this IServiceCollection services) =>
-        services.AddSingleton<PaperLineStore>().AddSingleton<PaperSummaries>().AddSingleton<PaperRegisterQueries>().AddSingleton<PaperCommands>().AddSingleton<ITakenList, PaperList>();
 
     public static void MapPaperRegister(this IEndpointRouteBuilder routes)
     {
@@ -48,11 +44,11 @@ internal static class PaperRegisterEndpoints
 
     private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> Page(
         int? organisation, string? series, int? book, string? state, string? q, DateOnly? from, DateOnly? to, string? cursor, int? size, Asking asking, PaperRegisterQueries reads, HttpContext http) =>
-        await reads.PageAsync(asking.Viewer, new(organisation, series, book, state, q, from, to), cursor, size ?? 50, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        await reads.PageAsync(asking.Viewer, new(organisation, series, book, state, q, from, to), cursor, size ?? 50, asking.Language, http.RequestAborted) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Scan(int? organisation, string? series, int? book, string? number, Asking asking, PaperRegisterQueries reads, FileStore files, HttpContext http)
     {
-        if (await reads.ScanAsync(asking.Viewer, new(organisation, series, book), number ?? "", http.RequestAborted) is not { } file) return Problems.Of(Problems.NotFound, http);
+        if (await reads.ScanAsync(asking.Viewer, new(organisation, series, book), number ?? "", http.RequestAborted) is not { } file) return Problems.Of(Refusals.NotFound, http);
         http.Response.Headers.CacheControl = "private, no-store";
         http.Response.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
         http.Response.ContentLength = file.Size;
@@ -73,7 +69,7 @@ internal static class PaperRegisterEndpoints
     }
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookName>>, ProblemHttpResult>> Books(int? organisation, Asking asking, PaperRegisterQueries reads, HttpContext http) =>
-        await reads.ChosenAsync(asking.Viewer, new(organisation), http.RequestAborted) is { } chosen ? TypedResults.Ok(await reads.BooksAsync(chosen.Issuer, asking.Language, http.RequestAborted)) : Problems.Of(Problems.NotFound, http);
+        await reads.ChosenAsync(asking.Viewer, new(organisation), http.RequestAborted) is { } chosen ? TypedResults.Ok(await reads.BooksAsync(chosen.Issuer, asking.Language, http.RequestAborted)) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<PaperActAnswer>, ProblemHttpResult>> AnswerAsync(Task<(PaperActAnswer? Answer, Refusal? Refusal)> act, HttpContext http)
     {

@@ -1,4 +1,5 @@
 using Procedures.Api.Application.Cases.Content;
+using Procedures.Api.Application.Mail;
 using Procedures.Api.Host.Endpoints.Cases;
 using Procedures.Api.Portal.Access;
 
@@ -7,9 +8,7 @@ namespace Procedures.Api.Host.Endpoints.Papers;
 /// <summary>Where the code of a paper leads.</summary>
 internal static class PaperWays
 {
-    public const string Path = "/q";
-
-    public static void MapPaperWays(this IEndpointRouteBuilder routes) => routes.MapGet($"{Path}/{{id}}/{{paper}}", ToStep).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
+    public static void MapPaperWays(this IEndpointRouteBuilder routes) => routes.MapGet($"{MailAddresses.PaperCodePath}/{{id}}/{{paper}}", ToStep).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
 
     /// <summary>To the step's form while it waits for who asks, else to what was recorded there. Who may not know the case reads what he reads of one that does not exist.</summary>
     private static async Task<IResult> ToStep(string id, string paper, Asking asking, ContentQueries contents)

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Papers;
 
@@ -22,7 +23,7 @@ internal static class TemplateEndpoints
     private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Try(string key, TemplateTrialRequest request, Asking asking, TemplateTrials trials, HttpContext http)
     {
         CaseId? on = Guid.TryParse(request.Case, out var id) ? new CaseId(id) : null;
-        return on is null && !string.IsNullOrEmpty(request.Case) ? Problems.Of(Problems.NotFound, http)
+        return on is null && !string.IsNullOrEmpty(request.Case) ? Problems.Of(Refusals.NotFound, http)
             : TypedResults.Ok(await trials.OfAsync(asking.Viewer, key, request.Text, on, asking.Language, http.RequestAborted));
     }
 }

@@ -7,6 +7,7 @@ using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.WorkItems.Steps;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Papers;
 
@@ -27,7 +28,7 @@ internal static class WordEndpoints
 
     private static async Task<IResult> OfCase(string id, string paper, Asking asking, PaperQueries papers, HttpContext http) =>
         CaseEndpoints.Id(id) is { } @case && await papers.OneAsync(asking.Viewer, @case, paper, asking.Language) is { } printed ? WordAnswers.Download(http, printed.FileName, [new(printed.Sheet, printed.Code)])
-        : http.IsApi() ? Problems.Of(Problems.NotFound, http) : TypedResults.NotFound();
+        : http.IsApi() ? Problems.Of(Refusals.NotFound, http) : TypedResults.NotFound();
 
     /// <summary>The papers that a step would issue as it is typed.</summary>
     private static async Task<IResult> OfDraft(string id, Asking asking, PaperQueries papers, WorkItemCommands acts, HttpContext http)

@@ -1,30 +1,15 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Ratings;
-using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Ratings;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Ratings;
 
 /// <summary>Ratings over HTTP. Everybody may ask; counted and listed is what lies in his own units and below.</summary>
 internal static class RatingEndpoints
 {
-    public static IServiceCollection AddRatings(this IServiceCollection services)
-    {
-        services.AddSingleton(it => new RatingStore(it.GetRequiredService<IStore>()));
-        services.AddSingleton(it => new RatingFigures(it.GetRequiredService<RatingStore>(), it.GetRequiredService<Views>()));
-        services.AddSingleton(it => new RatingLists(it.GetRequiredService<RatingStore>(), it.GetRequiredService<RatingFigures>(), it.GetRequiredService<Views>()));
-        services.AddSingleton(it => new RatingStories(it.GetRequiredService<RatingStore>(), it.GetRequiredService<CaseQueries>(), it.GetRequiredService<Views>()));
-        services.AddSingleton<ITakenList>(it => new RatingTableList(it.GetRequiredService<RatingFigures>()));
-        services.AddSingleton<ITakenList>(it => new RatedList(it.GetRequiredService<RatingLists>(), it.GetRequiredService<RatingFigures>()));
-        services.AddSingleton<ITakenList>(it => new DueAwardList(it.GetRequiredService<RatingLists>(), it.GetRequiredService<Views>()));
-        return services;
-    }
-
     public static void MapRatings(this IEndpointRouteBuilder routes)
     {
         var ratings = routes.MapGroup("/api/ratings").RequireAuthorization(Policies.SignedIn).WithTags("Ratings");
@@ -35,13 +20,13 @@ internal static class RatingEndpoints
 
     /// <param name="by">unit, level, kind or area</param>
     private static async Task<Results<Ok<RatingFiguresView>, ProblemHttpResult>> Figures(int? year, string? @object, int? unit, string? only, string? by, Asking asking, RatingFigures figures, HttpContext http) =>
-        await figures.OfAsync(asking.Viewer, QueryOf(asking, year, @object, unit, only), by ?? RatingFigures.ByUnit, asking.Language, http.RequestAborted) is { } view ? TypedResults.Ok(view) : Problems.Of(Problems.NotFound, http);
+        await figures.OfAsync(asking.Viewer, QueryOf(asking, year, @object, unit, only), by ?? RatingFigures.ByUnit, asking.Language, http.RequestAborted) is { } view ? TypedResults.Ok(view) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<Page<RatingView>>, ProblemHttpResult>> List(int? year, string? @object, int? unit, string? only, string? grade, bool? underReview, string? cursor, Asking asking, RatingLists lists, HttpContext http) =>
-        await lists.OfAsync(asking.Viewer, QueryOf(asking, year, @object, unit, only), grade, underReview ?? false, cursor, asking.Language, http.RequestAborted) is { } page ? TypedResults.Ok(page) : Problems.Of(Problems.NotFound, http);
+        await lists.OfAsync(asking.Viewer, QueryOf(asking, year, @object, unit, only), grade, underReview ?? false, cursor, asking.Language, http.RequestAborted) is { } page ? TypedResults.Ok(page) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<Page<DueAwardView>>, ProblemHttpResult>> Due(int? year, int? unit, string? cursor, Asking asking, RatingLists lists, HttpContext http) =>
-        await lists.DueAsync(asking.Viewer, QueryOf(asking, year, null, unit, null), cursor, asking.Language, http.RequestAborted) is { } page ? TypedResults.Ok(page) : Problems.Of(Problems.NotFound, http);
+        await lists.DueAsync(asking.Viewer, QueryOf(asking, year, null, unit, null), cursor, asking.Language, http.RequestAborted) is { } page ? TypedResults.Ok(page) : Problems.Of(Refusals.NotFound, http);
 
     /// <summary>Without a year: that of the case clock.</summary>
     private static RatingQuery QueryOf(Asking asking, int? year, string? @object, int? unit, string? only) => new(Math.Clamp(year ?? asking.Viewer.Today.Year, 2, 9998), @object ?? RatingQuery.Member, unit, only);

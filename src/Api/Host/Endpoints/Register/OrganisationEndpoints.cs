@@ -3,6 +3,7 @@ using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 
 namespace Procedures.Api.Host.Endpoints.Register;
 
@@ -25,8 +26,8 @@ internal static class OrganisationEndpoints
     }
 
     private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> One(int id, Asking asking, OrganisationQueries reads, HttpContext http) =>
-        await reads.CountedAsync(asking.Viewer, new OrganisationId(id), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        await reads.CountedAsync(asking.Viewer, new OrganisationId(id), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<MemberPageView>, ProblemHttpResult>> Member(int id, Asking asking, MemberQueries reads, RatingStories ratings, MemberSanctions sanctions, HttpContext http) =>
-        await reads.MemberAsync(asking.Viewer, new PersonId(id), asking.Language) is { } found ? TypedResults.Ok(await sanctions.WithAsync(asking.Viewer, await ratings.WithAsync(asking.Viewer, found, asking.Language, http.RequestAborted), asking.Language, http.RequestAborted)) : Problems.Of(Problems.NotFound, http);
+        await reads.MemberAsync(asking.Viewer, new PersonId(id), asking.Language) is { } found ? TypedResults.Ok(await sanctions.WithAsync(asking.Viewer, await ratings.WithAsync(asking.Viewer, found, asking.Language, http.RequestAborted), asking.Language, http.RequestAborted)) : Problems.Of(Refusals.NotFound, http);
 }

@@ -1,9 +1,11 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Endpoints.Register;
@@ -29,7 +31,7 @@ internal static class ProposalEndpoints
 
     private static async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> Propose(int id, Dictionary<string, JsonElement> body, Asking asking, ProposalCommands acts, MemberQueries reads, HttpContext http)
     {
-        if (await reads.SeenAsync(asking.Viewer, new PersonId(id)) is not { } seen) return Problems.Of(Problems.NotFound, http);
+        if (await reads.SeenAsync(asking.Viewer, new PersonId(id)) is not { } seen) return Problems.Of(Refusals.NotFound, http);
         var form = new RegisterForm(RegisterEndpoints.Given(body));
         var act = (EditMember)form.Member("correct", seen, asking.Viewer.Today)!;
         return form.Refusal is { } unread ? Problems.Of(unread, http) : Answer(await acts.ProposeAsync(asking.Viewer, act), asking, http);

@@ -6,6 +6,7 @@ using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Register;
+using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Host.Endpoints.Register;
@@ -34,7 +35,7 @@ internal static class RegisterEndpoints
     private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> OrganisationAsync(
         int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, OrganisationQueries reads, HttpContext http)
     {
-        if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null) return Problems.Of(Problems.NotFound, http);
+        if (act != "add" && reads.One(asking.Viewer, new(id), asking.Language) is null) return Problems.Of(Refusals.NotFound, http);
         var form = new RegisterForm(Given(body));
         return await AnswerAsync(form.Organisation(act, new(id), act == "add" ? Blank.Organisation : reads.Profile(new(id), asking.Viewer.Today), asking.Viewer.Today)!, form, preview, asking, acts, http);
     }
@@ -43,7 +44,7 @@ internal static class RegisterEndpoints
         int id, string act, Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, MemberStore reads, HttpContext http)
     {
         var seen = act == "add" ? Blank.Member : (await reads.FindAsync(asking.Viewer.ForReads(), new(id), asking.Viewer.Today))?.Record;
-        if (seen is null) return Problems.Of(Problems.NotFound, http);
+        if (seen is null) return Problems.Of(Refusals.NotFound, http);
         var form = new RegisterForm(Given(body));
         return await AnswerAsync(form.Member(act, seen, asking.Viewer.Today)!, form, preview, asking, acts, http);
     }
@@ -67,11 +68,4 @@ internal static class RegisterEndpoints
         JsonValueKind.False => "false",
         _ => value.GetRawText(),
     };
-}
-
-/// <summary>What a form begins with where there is nothing yet.</summary>
-internal static class Blank
-{
-    public static readonly MemberRecord Member = new(default, "", null, "", "", MemberStates.Official, default);
-    public static readonly OrganisationProfile Organisation = new("", "", "", "");
 }

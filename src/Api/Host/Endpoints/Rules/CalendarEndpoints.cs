@@ -21,7 +21,7 @@ internal static class CalendarEndpoints
     }
 
     private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> Year(Asking asking, CalendarCommands calendars, CaseClock clock, HttpContext http, int? year, int? organisation) =>
-        await calendars.YearAsync(asking.Viewer, year ?? clock.Today.Year, organisation, asking.Language) is { } view ? TypedResults.Ok(view) : Problems.Of(Problems.NotFound, http);
+        await calendars.YearAsync(asking.Viewer, year ?? clock.Today.Year, organisation, asking.Language) is { } view ? TypedResults.Ok(view) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<CalendarPreview>, ProblemHttpResult>> Preview(CalendarRequest request, Asking asking, CalendarCommands calendars, HttpContext http)
     {
@@ -35,10 +35,10 @@ internal static class CalendarEndpoints
     private static async Task<Results<Accepted<CalendarChangeView>, ProblemHttpResult>> Remove(string day, int? organisation, string? reason, Asking asking, CalendarCommands calendars, HttpContext http) =>
         DateOnly.TryParseExact(day, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var on)
             ? Answer(await calendars.RemoveAsync(asking.Viewer, organisation, on, reason, asking.Language), http)
-            : Problems.Of(Problems.NotFound, http);
+            : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<CalendarChangeView>, ProblemHttpResult>> Change(string id, Asking asking, CalendarCommands calendars, HttpContext http) =>
-        await calendars.ChangeAsync(id, asking.Language) is { } change ? TypedResults.Ok(change) : Problems.Of(Problems.NotFound, http);
+        await calendars.ChangeAsync(id, asking.Language) is { } change ? TypedResults.Ok(change) : Problems.Of(Refusals.NotFound, http);
 
     private static Results<Accepted<CalendarChangeView>, ProblemHttpResult> Answer((CalendarChangeView? Change, Procedures.Running.Refusal? Refusal) answer, HttpContext http) =>
         answer.Change is { } change ? TypedResults.Accepted($"/api/calendars/changes/{change.Id}", change) : Problems.Of(answer.Refusal!, http);

@@ -1,10 +1,11 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Cases;
-using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 using Procedures.Own;
@@ -24,13 +25,13 @@ public sealed record OverridesImported(int Taken);
 /// <summary>What an office may write over, over HTTP: everybody reads it; the administrator and the provincial organisation head write.</summary>
 internal static class OverrideEndpoints
 {
-    public static void MapOwn(this IEndpointRouteBuilder routes)
+    public static void MapOverrides(this IEndpointRouteBuilder routes)
     {
         var rules = routes.MapGroup("/api/rules").WithTags("Rules");
         rules.MapGet("", List).RequireAuthorization(Policies.SignedIn);
         rules.MapGet("kinds", (Asking asking, OverrideQueries own) => own.Kinds(asking.Language)).RequireAuthorization(Policies.SignedIn);
         rules.MapGet("changed", (Asking asking, OverrideQueries own) => own.Changed(asking.Viewer, asking.Language)).RequireAuthorization(Policies.Rules);
-        rules.MapGet("export", (OverrideExchange exchange) => exchange.AsFile()).RequireAuthorization(Policies.Rules);
+        rules.MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange)).RequireAuthorization(Policies.Rules);
         rules.MapPost("import/preview", Look).RequireAuthorization(Policies.Rules);
         rules.MapPost("import", Take).RequireAuthorization(Policies.Rules);
         rules.MapGet("{kind}/{key}", One).RequireAuthorization(Policies.SignedIn);
@@ -45,11 +46,11 @@ internal static class OverrideEndpoints
         own.ListAsync(asking.Viewer, new(kind, q, state, only, procedure, cursor), asking.Language);
 
     private static async Task<Results<Ok<OverrideDetailView>, ProblemHttpResult>> One(string kind, string key, Asking asking, OverrideQueries own, HttpContext http) =>
-        await own.FindAsync(asking.Viewer, kind, key, asking.Language) is { } thing ? TypedResults.Ok(thing) : Problems.Of(Problems.NotFound, http);
+        await own.FindAsync(asking.Viewer, kind, key, asking.Language) is { } thing ? TypedResults.Ok(thing) : Problems.Of(Refusals.NotFound, http);
 
     private static Results<Ok<OverrideFormView>, ProblemHttpResult> Form(string kind, string key, DateOnly? from, Asking asking, OverrideCommands acts, Views views, CaseClock clock, HttpContext http) =>
         OwnKinds.Find(kind) is { } known && acts.Form(known, key, "", from ?? clock.Today) is var (fields, filled)
-            ? TypedResults.Ok(new OverrideFormView(OverrideFields.Of(fields, filled, views.Context(asking.Viewer, asking.Language)), filled)) : Problems.Of(Problems.NotFound, http);
+            ? TypedResults.Ok(new OverrideFormView(OverrideFields.Of(fields, filled, views.Context(asking.Viewer, asking.Language)), filled)) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<OverridePreview>, ProblemHttpResult>> Preview(string kind, string key, OverrideRequest request, Asking asking, OverridePreviews previews, HttpContext http)
     {

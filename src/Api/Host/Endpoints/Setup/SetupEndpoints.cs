@@ -1,16 +1,9 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Mail;
 using Procedures.Api.Application.Setup;
-using Procedures.Api.Application.Timers;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Backup;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.Setup;
 
 namespace Procedures.Api.Host.Endpoints.Setup;
 
@@ -22,20 +15,7 @@ internal static class SetupEndpoints
     public sealed record TrialRequest(string? Address);
     public sealed record SwitchRequest(IReadOnlyList<string>? Procedures, string? Number, DateOnly? Date);
 
-    public static IServiceCollection AddBegin(this IServiceCollection services)
-    {
-        services.AddSingleton<SetupQueries>();
-        services.AddSingleton(it => new FirstDayCommands(
-            it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<FirstDayStore>(), it.GetRequiredService<DailyOpenings>()));
-        services.AddSingleton(it => new SwitchCommands(
-            it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(),
-            it.GetRequiredService<BackupKey>(), it.GetRequiredService<DemoMode>()));
-        services.AddSingleton(it => new PaperBookCommands(it.GetRequiredService<IStore>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>()));
-        services.AddSingleton(it => new MailTrial(it.GetRequiredService<AccessMails>(), it.GetRequiredService<IMailTransport>(), it.GetRequiredService<AccountStore>()));
-        return services;
-    }
-
-    public static void MapBegin(this IEndpointRouteBuilder routes)
+    public static void MapSetup(this IEndpointRouteBuilder routes)
     {
         var begin = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Begin");
         begin.MapGet("", async (Asking asking, SetupQueries reads) => TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language)));
@@ -56,7 +36,7 @@ internal static class SetupEndpoints
     }
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> Books(int organisation, Asking asking, PaperBookCommands acts, HttpContext http) =>
-        await acts.ListAsync(new(organisation), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        await acts.ListAsync(new(organisation), asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<IReadOnlyList<PaperBookView>>, ProblemHttpResult>> SetBooks(int organisation, PaperBooksRequest request, Asking asking, PaperBookCommands acts, HttpContext http) =>
         await acts.SetAsync(ActingUser.Of(asking.Viewer), new(organisation), request.Last ?? new Dictionary<string, int>()) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok((await acts.ListAsync(new(organisation), asking.Language))!);
@@ -65,7 +45,7 @@ internal static class SetupEndpoints
         await acts.SwitchOnAsync(ActingUser.Of(asking.Viewer), request.Procedures ?? [], request.Number, request.Date) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok(acts.List(asking.Language));
 
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Look(string procedure, DateOnly? day, Asking asking, FirstDayCommands acts, HttpContext http) =>
-        await acts.LookAsync(procedure, day, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        await acts.LookAsync(procedure, day, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<FirstDayView>, ProblemHttpResult>> Set(string procedure, FirstDayRequest request, Asking asking, FirstDayCommands acts, HttpContext http) =>
         await acts.SetAsync(ActingUser.Of(asking.Viewer), procedure, request.Day) is { } refusal ? Problems.Of(refusal, http) : TypedResults.Ok((await acts.LookAsync(procedure, request.Day, asking.Language))!);

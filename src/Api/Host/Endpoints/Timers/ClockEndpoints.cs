@@ -26,7 +26,7 @@ internal static partial class ClockEndpoints
 
     private static async Task<Results<Ok<ClockAnswer>, ProblemHttpResult>> Move(ClockRequest request, Asking asking, DemoMode demo, CaseClock clock, [FromServices] IClockAdvance advance, HttpContext http)
     {
-        if (!demo.On || !clock.IsMovable) return Problems.Of(Problems.NotFound, http);
+        if (!demo.On || !clock.IsMovable) return Problems.Of(Refusals.NotFound, http);
         // read once: "today" means this very moment, and the clock ticks on
         var now = clock.Now;
         if (Target(request.Advance, request.To, now) is not { } to) return Problems.Of(Refusal.At(request.To is null ? "advance" : "to", "invalid",

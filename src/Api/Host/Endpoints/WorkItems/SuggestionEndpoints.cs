@@ -4,9 +4,7 @@ using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
-using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
-using Procedures.Api.Storage.WorkItems;
 
 namespace Procedures.Api.Host.Endpoints.WorkItems;
 
@@ -15,12 +13,6 @@ internal static class SuggestionEndpoints
 {
     /// <param name="Reason">why it is not done</param>
     public sealed record DismissRequest(string? Reason);
-
-    public static IServiceCollection AddSuggestions(this IServiceCollection services)
-    {
-        services.AddSingleton(it => new SuggestedWork(it.GetRequiredService<SuggestionStore>(), it.GetRequiredService<CaseRunner>(), it.GetRequiredService<ReferenceDataCache>(), it.GetRequiredService<CaseClock>(), it.GetRequiredService<Views>()));
-        return services;
-    }
 
     public static void MapSuggestions(this IEndpointRouteBuilder routes)
     {
@@ -35,6 +27,6 @@ internal static class SuggestionEndpoints
     {
         var result = await acts.OpenAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer), http.RequestAborted);
         if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
-        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened ? TypedResults.Created($"/api/cases/{opened.Id}", opened) : Problems.Of(Problems.NotFound, http);
+        return await reads.CaseAsync(asking.Viewer, result.Case!.Value, asking.Language) is { } opened ? TypedResults.Created($"/api/cases/{opened.Id}", opened) : Problems.Of(Refusals.NotFound, http);
     }
 }

@@ -69,22 +69,22 @@ internal static class WorkItemEndpoints
 
     /// <summary>A shared sheet with the rows that the viewer has; one without any is not there.</summary>
     private static async Task<Results<Ok<BulkCompletionView>, ProblemHttpResult>> Sheet(string sheet, Asking asking, BulkCompletionQueries reads, HttpContext http) =>
-        SheetKey.Read(sheet) is { } key && await reads.ReadAsync(asking.Viewer, key, [], asking.Language) is { Rows.Count: > 0 } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        SheetKey.Read(sheet) is { } key && await reads.ReadAsync(asking.Viewer, key, [], asking.Language) is { Rows.Count: > 0 } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Ok<InboxView>> Box([AsParameters] InboxFilter filter, Asking asking, InboxQueries reads) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, filter.Query, asking.Language));
 
     private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> One(string id, Asking asking, WorkItemQueries reads, HttpContext http) =>
-        WorkItemKey.TryParse(id, out var key) && await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Problems.NotFound, http);
+        WorkItemKey.TryParse(id, out var key) && await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
     private static async Task<Results<Ok<CompleteAnswer>, ProblemHttpResult>> Complete(string id, CompleteRequest request, Asking asking, WorkItemCommands acts, WorkItemQueries work, AgendaCommands agenda, CaseQueries reads, HttpContext http)
     {
-        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Problems.NotFound, http);
+        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Refusals.NotFound, http);
         // only a meeting has lines that are work of other cases
         var meeting = request is { Data: { ValueKind: JsonValueKind.Object } data } && data.TryGetProperty(MeetingFields.Lines, out _) ? await work.WorkItemAsync(asking.Viewer, key, asking.Language) : null;
         var result = await acts.CompleteAsync(asking.Viewer, key, request, http.IdempotencyOf(asking.Viewer));
         if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
         if (meeting is { Lines.Count: > 0 } && string.IsNullOrWhiteSpace(request.Outcome)) await agenda.CompleteAsync(asking.Viewer, meeting, request.Data!.Value, asking.Language);
-        if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after) return Problems.Of(Problems.NotFound, http);
+        if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after) return Problems.Of(Refusals.NotFound, http);
         var confirm = result.Answer?.ConfirmWorkItem is { } item && after.OpenWorkItems.FirstOrDefault(open => open.Id == new WorkItemKey(key.Case, item).ToString()) is { } waiting
             ? new ConfirmView(waiting.Id, waiting.Assignees) : null;
         return TypedResults.Ok(new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(asking.Language), after, confirm));
@@ -92,7 +92,7 @@ internal static class WorkItemEndpoints
 
     private static async Task<Results<Ok<DraftAnswer>, ProblemHttpResult>> SaveDraft(string id, DraftRequest request, Asking asking, WorkItemCommands acts, HttpContext http)
     {
-        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Problems.NotFound, http);
+        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Refusals.NotFound, http);
         var saving = await acts.SaveDraftAsync(asking.Viewer, key, request);
         return saving.Saved is { } saved ? TypedResults.Ok(new DraftAnswer(saved.Version, saved.At.InVietnam)) : Problems.Of(saving.Refusal!, http);
     }
@@ -107,10 +107,10 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<WorkItemView>, Ok<CaseView>, ProblemHttpResult>> Act(
         string id, Asking asking, WorkItemQueries reads, CaseQueries cases, HttpContext http, Func<Viewer, WorkItemKey, Idempotency?, Task<ActResult>> act)
     {
-        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Problems.NotFound, http);
+        if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Refusals.NotFound, http);
         var result = await act(asking.Viewer, key, http.IdempotencyOf(asking.Viewer));
         if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
         if (await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } item) return TypedResults.Ok(item);
-        return await cases.CaseAsync(asking.Viewer, key.Case, asking.Language) is { } @case ? TypedResults.Ok(@case) : Problems.Of(Problems.NotFound, http);
+        return await cases.CaseAsync(asking.Viewer, key.Case, asking.Language) is { } @case ? TypedResults.Ok(@case) : Problems.Of(Refusals.NotFound, http);
     }
 }

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Components;
 using Procedures.Api.Application.Papers.Books;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Shared.Forms;
-using Procedures.Papers;
 using Procedures.Running;
 
 namespace Procedures.Api.Portal.Papers.Books;

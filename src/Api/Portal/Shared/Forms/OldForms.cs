@@ -2,11 +2,12 @@ using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Portal.Shared.Lists;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>The form of a page from before somebody else signed in is refused, and leads over the sign-in back to its page. What was typed is kept by the page (typing.js).</summary>
-internal static class OldForms
+public static class OldForms
 {
     public static void UseOldForms(this WebApplication app) => app.Use((http, next) =>
     {

@@ -1,17 +1,15 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.WorkItems;
-using Procedures.Api.Host.Endpoints.Papers;
-using Procedures.Api.Portal.Access;
-using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
 using Procedures.Running;
 
 namespace Procedures.Api.Portal.Shared.Forms;
 
 /// <summary>Files that come with a form: each is stored at once and its id stands in the field, so that a refused form keeps its files.</summary>
-internal sealed class Uploads(FileStore files, IConfiguration configuration)
+internal sealed class Uploads(FileCommands files)
 {
     /// <summary>Files of a form that asks for nothing else.</summary>
     /// <returns>the ids of those that were taken, and what is wrong with the others</returns>
@@ -33,13 +31,7 @@ internal sealed class Uploads(FileStore files, IConfiguration configuration)
     private async Task<(StoredFile? File, Refusal? Refusal)> SaveAsync(IFormFile file, Viewer viewer)
     {
         await using var content = file.OpenReadStream();
-        return await files.SaveAsync(content, file.FileName, viewer.Person, configuration.GetValue("Files:MaxBytes", FileEndpoints.DefaultMost)) switch
-        {
-            FileSaving.Saved { File: var stored } => (stored, null),
-            FileSaving.TooLarge => (null, Problems.TooLarge),
-            FileSaving.TooMuch => (null, UploadAllowances.Spent),
-            _ => (null, FileEndpoints.WrongType),
-        };
+        return await files.SaveAsync(viewer, content, file.FileName);
     }
 
     public async Task<(JsonElement Data, FormErrors? Errors)> AddAsync(JsonElement data, IReadOnlyList<FieldView> fields, IFormCollection form, Viewer viewer, Language language)

@@ -1,5 +1,3 @@
-using Microsoft.Net.Http.Headers;
-
 namespace Procedures.Api.Portal.Shared.Http;
 
 /// <summary>

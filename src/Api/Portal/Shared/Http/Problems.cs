@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Portal.Access;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Portal.Shared.Http;
@@ -8,13 +9,8 @@ namespace Procedures.Api.Portal.Shared.Http;
 /// <summary>Every "no" of the API as problem+json with a stable code. Refusals do not know HTTP: their status is given here and nowhere else.</summary>
 public static class Problems
 {
-    public static readonly Refusal NotFound = new("not-found", "Không tìm thấy, hoặc đồng chí không có quyền xem.", "Not found, or not yours to see.");
     public static readonly Refusal SignedOut = new("signed-out", "Đồng chí chưa đăng nhập, hoặc phiên đăng nhập đã hết.", "You are not signed in, or your session has ended.");
-    public static readonly Refusal BadRequest = new("bad-request", "Không đọc được nội dung gửi lên. Đề nghị kiểm tra lại.", "What was sent could not be read. Check it.");
     public static readonly Refusal FormExpired = new("form-expired", "Trang này mở đã lâu hoặc mở trước khi đăng nhập lại. Đề nghị tải lại trang rồi gửi lại.", "This page has been open too long, or since before you signed in again. Reload it and send again.");
-    public static readonly Refusal Unexpected = new("unexpected", "Hệ thống gặp sự cố, việc vừa làm chưa được ghi. Đề nghị thử lại sau ít phút.", "Something went wrong and nothing was written. Try again in a few minutes.");
-    public static readonly Refusal StoreAway = new("store-away", "Cơ sở dữ liệu đang tạm gián đoạn, việc vừa làm chưa được ghi. Đề nghị thử lại sau ít phút.", "The database is away for the moment and nothing was written. Try again in a few minutes.");
-    public static readonly Refusal TooLarge = new("too-large", "Tệp hoặc nội dung gửi lên quá lớn.", "What was sent is too large.");
     public static readonly Refusal WrongMethod = new("method-not-allowed", "Địa chỉ này không nhận cách gọi đó.", "This address does not take that method.");
     public static readonly Refusal WrongType = new("unsupported-type", "Địa chỉ này không nhận loại nội dung đó.", "This address does not take that type of content.");
 
@@ -82,14 +78,14 @@ public static class Problems
     /// <summary>The refusal behind a bare status that the framework gives.</summary>
     public static Refusal OfStatus(int status) => status switch
     {
-        StatusCodes.Status400BadRequest => BadRequest,
+        StatusCodes.Status400BadRequest => Refusals.BadRequest,
         StatusCodes.Status401Unauthorized => SignedOut,
         StatusCodes.Status403Forbidden => Refusal.NotAllowed,
         StatusCodes.Status405MethodNotAllowed => WrongMethod,
-        StatusCodes.Status413PayloadTooLarge => TooLarge,
+        StatusCodes.Status413PayloadTooLarge => Refusals.TooLarge,
         StatusCodes.Status415UnsupportedMediaType => WrongType,
         StatusCodes.Status429TooManyRequests => Allowances.TooManyRequests,
-        >= 500 => Unexpected,
-        _ => NotFound,
+        >= 500 => Refusals.Unexpected,
+        _ => Refusals.NotFound,
     };
 }

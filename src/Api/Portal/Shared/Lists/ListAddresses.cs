@@ -4,7 +4,7 @@ using Procedures.Api.Application.Shared;
 namespace Procedures.Api.Portal.Shared.Lists;
 
 /// <summary>A list is taken as its page is filtered: what stands in the address of the page stands in that of its workbook.</summary>
-internal static class ListAddresses
+public static class ListAddresses
 {
     /// <summary>Where the list was shown; which refusal is to be told.</summary>
     public const string From = "from", Wrong = "wrong";

@@ -7,7 +7,7 @@ namespace Procedures.Api.Portal.Shared.Lists;
 /// What somebody searched for may be a person's name, and addresses end up in logs and in the browser's history. A search is posted,
 /// and the page it leads to carries the words sealed: Back, paging and reloading work, and nobody reads a name in an address.
 /// </summary>
-internal sealed class SealedWords(IDataProtectionProvider protection)
+public sealed class SealedWords(IDataProtectionProvider protection)
 {
     private readonly IDataProtector protector = protection.CreateProtector("portal.search-words");
 

@@ -36,7 +36,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     [Inject] internal WorkItemQueries Work { get; set; } = default!;
     [Inject] internal SheetCommands SheetActs { get; set; } = default!;
     [Inject] internal CaseCommands Cases { get; set; } = default!;
-    [Inject] internal SheetDraftStore Drafts { get; set; } = default!;
+    [Inject] internal SheetDrafts Drafts { get; set; } = default!;
     [Inject] internal SheetTypists Typists { get; set; } = default!;
 
     private protected IReadOnlyList<BulkStepView> Steps { get; private set; } = [];
@@ -69,7 +69,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         else { NotThere(); return; }
         if (Sheet?.Sheet is { } drawn)
         {
-            if ((Kept = await Drafts.FindAsync(Viewer.Person, drawn)) is { } draft) Typed = SheetForm.OfDraft(Sheet, draft.Data);
+            if ((Kept = await Drafts.FindAsync(Viewer, drawn)) is { } draft) Typed = SheetForm.OfDraft(Sheet, draft.Data);
             Others = await Typists.SayAsync(Viewer.Person, drawn, Language);
         }
         if (Sheet is null || IsPost) return;
@@ -164,7 +164,7 @@ public abstract class BulkCompletionPageBase : PortalPage
         if ((await WarningsAsync(typed)).Keys.Any(line => PostedWord(SheetForm.Name("warned", line)) is null)) { Go(Addresses.With(Here, ("from", From))); return; }
         var rows = Sheet.Rows.Index().Where(row => row.Item.IsOpen && typed.IsSent(Sheet.LineOf(row.Item), row.Item)).ToArray();
         var left = (Sheet.Sheet is { } drawn ? await WriteAsync(drawn, typed, rows) : await WriteEachAsync(typed, rows)).Order().ToArray();
-        if (Sheet.Sheet is { } done && left.Length == 0) await Drafts.DropAsync(Viewer.Person, done);
+        if (Sheet.Sheet is { } done && left.Length == 0) await Drafts.DropAsync(Viewer, done);
         Go(Sheet.Sheet is null || Sheet.Rows.Count <= PickedItems.Most ? Address(Sheet.Rows.Select(row => row.Key), left.Length > 0 ? string.Join('.', left) : null)
             : Addresses.With(Here, ("sent", (rows.Length - left.Length).ToString(CultureInfo.InvariantCulture)), ("left", left.Length > 0 ? All : null), ("from", From)));
     }
@@ -174,7 +174,7 @@ public abstract class BulkCompletionPageBase : PortalPage
     {
         if (act is ["same", var at] && int.TryParse(at, CultureInfo.InvariantCulture, out var number) && Sheet!.Same.ElementAtOrDefault(number) is { } same) typed = typed.Answered(same);
         if (act is ["down", var of] && int.TryParse(of, CultureInfo.InvariantCulture, out var group) && await CountAsync(typed.Filled()) is { } quota && quota.Groups.ElementAtOrDefault(group) is { } over) typed = typed.MovedDown(quota, over.Over);
-        await Drafts.SaveAsync(Viewer.Person, sheet, typed.ToDraft(), null);
+        await Drafts.SaveAsync(Viewer, sheet, typed.ToDraft(), null);
         if (act is ["open", var id] && Sheet!.Rows.FirstOrDefault(row => row.IsOpen && row.Key.ToString() == id) is { } alone)
         {
             if (Sheet.LineOf(alone) is var line && (!line.IsAlone || Sheet.Shared.Count > 0)) await KeepAsync(alone, typed.Completion(line, alone));

@@ -1,10 +1,9 @@
-using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.WorkItems.Steps;
-using Procedures.Api.Storage.WorkItems;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
 namespace Procedures.Api.Portal.WorkItems.Inbox;
@@ -16,15 +15,15 @@ internal static class SheetEndpoints
         // the token that a call signed in by cookie needs has been looked at before (CookieCalls)
         routes.MapPost("/api/work-items/sheets/{sheet}/draft", Save).RequireAuthorization(Policies.SignedIn).DisableAntiforgery();
 
-    private static async Task<IResult> Save(string sheet, Asking asking, InboxStore inbox, SheetDraftStore drafts, SheetTypists typists, HttpContext http)
+    private static async Task<IResult> Save(string sheet, Asking asking, SheetDrafts drafts, SheetTypists typists, HttpContext http)
     {
-        if (http.Request.ContentLength is not <= TypingEndpoints.MostBytes) return Problems.Of(Problems.TooLarge, http);
+        if (http.Request.ContentLength is not <= TypingEndpoints.MostBytes) return Problems.Of(Refusals.TooLarge, http);
         if (!http.Request.HasFormContentType) return Problems.Of(Problems.WrongType, http);
-        if (SheetKey.Read(sheet) is not { } key || !await inbox.HasAsync(asking.Viewer.ForReads(), key)) return Problems.Of(Problems.NotFound, http);
+        if (SheetKey.Read(sheet) is not { } key || !await drafts.MayTypeAsync(asking.Viewer, key)) return Problems.Of(Refusals.NotFound, http);
         var typed = new SheetForm(Empty, await http.Request.ReadFormAsync(http.RequestAborted));
-        if (await drafts.SaveAsync(asking.Viewer.Person, key, typed.ToDraft(), typed.DraftVersion) is { } saved) 
+        if (await drafts.SaveAsync(asking.Viewer, key, typed.ToDraft(), typed.DraftVersion) is { } saved) 
             return TypedResults.Ok(new TypingEndpoints.TypingAnswer(saved.Version, string.Join(". ", new[] { Written.Saved(saved.At.InVietnam, asking.Language), await typists.SayAsync(asking.Viewer.Person, key, asking.Language) }.OfType<string>())));
-        var other = await drafts.FindAsync(asking.Viewer.Person, key);
+        var other = await drafts.FindAsync(asking.Viewer, key);
         return Problems.Of(Refusal.StaleVersion, http, other is null ? null : new Dictionary<string, object?> { ["version"] = other.Version });
     }
 

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 
@@ -24,9 +25,9 @@ internal static class TypingEndpoints
 
     private static async Task<IResult> Save(string id, Asking asking, WorkItemQueries work, WorkItemCommands acts, HttpContext http)
     {
-        if (http.Request.ContentLength is not <= MostBytes) return Problems.Of(Problems.TooLarge, http);
+        if (http.Request.ContentLength is not <= MostBytes) return Problems.Of(Refusals.TooLarge, http);
         if (!http.Request.HasFormContentType) return Problems.Of(Problems.WrongType, http);
-        if (!WorkItemKey.TryParse(id, out var key) || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { } item) return Problems.Of(Problems.NotFound, http);
+        if (!WorkItemKey.TryParse(id, out var key) || await work.WorkItemAsync(asking.Viewer, key, asking.Language) is not { } item) return Problems.Of(Refusals.NotFound, http);
         if (item is { State: not ("done" or "closed"), Mine: false, OnBehalf: false, ClaimedBy: null }) return Problems.Of(Refusal.NotYours, http);
         var saving = await acts.SaveDraftAsync(asking.Viewer, key, PostedStep.Read(item, await http.Request.ReadFormAsync(http.RequestAborted)).Draft);
         return saving.Saved is { } saved

@@ -7,11 +7,6 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// <summary>A step that opens cases for others, from its launch on: how far that is, and what it was launched with.</summary>
 internal sealed class CampaignRow
 {
-    /// <summary>Its scope is being laid down; its cases are being opened; somebody has stopped that; all are open; the step is over.</summary>
-    public const string Preparing = "preparing", Opening = "opening", Stopped = "stopped", Running = "running", Ended = "ended";
-    /// <summary>It is over and its cases are about to end: what they were asked for was worked on, or nobody needs it any more.</summary>
-    public const string Answered = "answered", Withdrawn = "withdrawn";
-
     /// <summary>The launching case.</summary>
     public CaseId CaseId { get; init; }
     public required string Step { get; init; }

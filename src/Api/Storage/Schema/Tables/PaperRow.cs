@@ -5,7 +5,7 @@ using Procedures.Papers;
 namespace Procedures.Api.Storage.Schema.Tables;
 
 /// <summary>A number of a register of papers. Taken once for ever; a lapsed paper keeps it.</summary>
-internal sealed record PaperRow
+public sealed record PaperRow
 {
     public OrganisationId Issuer { get; init; }
     public required string Series { get; init; }

@@ -10,7 +10,7 @@ namespace Procedures.Api.Storage.Schema.Tables;
 /// Somebody in the scope of a campaign, and how far his case is: what its board and lists read, so that they never look into a case. Written in the commits of the
 /// launching case and of his own.
 /// </summary>
-internal sealed record SubCaseRow
+public sealed record SubCaseRow
 {
     /// <summary>Has no case yet; has an open one; counts as done; ended without; gets none; is no longer meant.</summary>
     public const string Planned = "planned", Open = "open", Done = "done", Ended = "ended", Excluded = "excluded", Removed = "removed";

@@ -1,10 +1,12 @@
-using System.Data.Common;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.EntityFrameworkCore;
+using Procedures.Api.Portal.Shared.Http;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
 using Procedures.Running;
 
-namespace Procedures.Api.Portal.Shared.Http;
+namespace Procedures.Api.Host.Http;
 
 /// <summary>An exception that nobody expected becomes a plain sentence without details; the log keeps the details and no form data.</summary>
 internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
@@ -13,35 +15,26 @@ internal sealed class Faults(ILogger<Faults> log) : IExceptionHandler
     {
         if (exception is OperationCanceledException && http.RequestAborted.IsCancellationRequested) return true;
         var refusal = RefusalOf(exception);
-        if (refusal == Problems.Unexpected || refusal == Problems.StoreAway)
+        if (refusal == Refusals.Unexpected || refusal == Refusals.StoreAway)
             log.LogError(exception, "{Method} {Route} failed", http.Request.Method, (http.Features.Get<IExceptionHandlerFeature>()?.Endpoint as RouteEndpoint)?.RoutePattern.RawText);
         // the request's own path is already that of the error page here
-        if (!FaultRegistration.IsApi(http.Features.Get<IExceptionHandlerPathFeature>()?.Path ?? http.Request.Path)) return false;
+        if (!ApiCalls.IsApi(http.Features.Get<IExceptionHandlerPathFeature>()?.Path ?? http.Request.Path)) return false;
         await Problems.Of(refusal, http).ExecuteAsync(http);
         return true;
     }
 
     public static Refusal RefusalOf(Exception exception) => exception switch
     {
-        BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => Problems.TooLarge,
+        BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } => Refusals.TooLarge,
         BadHttpRequestException { StatusCode: StatusCodes.Status415UnsupportedMediaType } => Problems.WrongType,
-        BadHttpRequestException => Problems.BadRequest,
-        DbException or DbUpdateException or TimeoutException => Problems.StoreAway,
-        _ when exception.InnerException is DbException or TimeoutException => Problems.StoreAway,
-        _ => Problems.Unexpected,
+        BadHttpRequestException => Refusals.BadRequest,
+        _ when DatabaseFaults.IsAway(exception) => Refusals.StoreAway,
+        _ =>  Refusals.Unexpected,
     };
 }
 
 public static class FaultRegistration
 {
-    public static bool IsApi(this HttpContext http) => IsApi(http.Request.Path);
-
-    /// <summary>A call of a program, not the opening of a page: the API, the hubs beside it, the numbers for who watches the host.</summary>
-    public static bool IsCall(this HttpContext http) =>
-        http.IsApi() || http.Request.Path.StartsWithSegments("/elsa", StringComparison.Ordinal) || http.Request.Path.StartsWithSegments("/metrics", StringComparison.Ordinal);
-
-    internal static bool IsApi(PathString path) => path.StartsWithSegments("/api", StringComparison.Ordinal) || path.StartsWithSegments("/elsa/api", StringComparison.Ordinal);
-
     public static IServiceCollection AddProblems(this IServiceCollection services)
     {
         services.AddProblemDetails(options => options.CustomizeProblemDetails = context => context.ProblemDetails.Extensions.Remove("traceId"));

@@ -1,11 +1,11 @@
-using Procedures.Api.Application.Access;
-using Procedures.Api.Host.Demo;
+using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Organisations;
 
-namespace Procedures.Api.Portal.Access;
+namespace Procedures.Api.Application.Access;
 
 /// <summary>Somebody to enter the demo as.</summary>
 /// <param name="Does">what the product does for him</param>
@@ -13,7 +13,7 @@ namespace Procedures.Api.Portal.Access;
 public sealed record DemoChoice(DemoAccountView Account, Text Does, int Open, int Late);
 
 /// <summary>One person of each kind for the demo's sign-in page: of those who hold the post in the main scene one with work, late work first, the highest before the others.</summary>
-internal sealed class DemoChoices(AccountStore accounts, InboxStore inbox, CaseClock clock)
+public sealed class DemoChoices(AccountStore accounts, InboxStore inbox, ReferenceDataCache register, CaseClock clock)
 {
     private static readonly (string Role, Text Does)[] Kinds =
     [
@@ -25,7 +25,7 @@ internal sealed class DemoChoices(AccountStore accounts, InboxStore inbox, CaseC
         (Roles.Administrator, new("Vẽ quy trình, cấp tài khoản, xem thư đã gửi.", "Draws procedures, gives out accounts, reads the mails sent.")),
     ];
 
-    private static readonly int[] MainScene = [DemoProvince.MainCell.Value, DemoProvince.MainCommittee.Value, DemoProvince.Commune.Value, DemoProvince.Province.Value];
+    private static readonly int[] MainScene = [DemoScene.MainCell.Value, DemoScene.MainCommittee.Value, DemoScene.Commune.Value, DemoScene.Province.Value];
 
     /// <param name="all">the demo's accounts, in their order</param>
     public async Task<IReadOnlyList<DemoChoice>> OfAsync(IReadOnlyList<DemoAccountView> all)
@@ -36,5 +36,18 @@ internal sealed class DemoChoices(AccountStore accounts, InboxStore inbox, CaseC
         return [.. Kinds.SelectMany(kind => there.Where(account => account.Role == kind.Role)
             .Select(account => new DemoChoice(account, kind.Does, loads[people[account.UserName]].Items, loads[people[account.UserName]].Late))
             .OrderByDescending(choice => choice.Open > 0).ThenByDescending(choice => choice.Late).ThenByDescending(choice => Array.IndexOf(MainScene, choice.Account.Organisation.Id)).Take(1))];
+    }
+
+    /// <summary>The main scene's cell secretary first. One line an account: its first post of the day.</summary>
+    public async Task<IReadOnlyList<DemoAccountView>> AccountsAsync(Language language)
+    {
+        var directory = register.Current.Directory;
+        var english = language == Language.English;
+        var list = new List<DemoAccountView>();
+        foreach (var account in await accounts.DemoAsync())
+            if (directory.PostsOf(account.Person, clock.Today).FirstOrDefault() is { } post)
+                list.Add(new DemoAccountView(account.UserName, account.Name, post.Role, directory.Roles.NameOf(post.Role, english),
+                    new OrganisationReference(post.Organisation.Value, directory.NameOf(post.Organisation, english), directory.TypeAt(post.Organisation, clock.Today))));
+        return list;
     }
 }

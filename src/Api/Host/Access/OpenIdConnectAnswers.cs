@@ -5,17 +5,14 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Procedures.Api.Application.Shared;
-using Procedures.Api.Host.Access;
+using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Access;
 
-namespace Procedures.Api.Portal.Access;
+namespace Procedures.Api.Host.Access;
 
 /// <summary>What is ours in a sign-in at the identity provider: whose answer is taken, who somebody is here, and where he lands.</summary>
 internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration configuration, ILogger<OpenIdConnectAnswers> log) : OpenIdConnectEvents
 {
-    /// <summary>The one token that is kept, to sign out with.</summary>
-    public const string IdToken = OpenIdConnectParameterNames.IdToken;
-
     /// <summary>RFC 9207: an answer from another provider (mix-up) is refused before its code is spent.</summary>
     public override async Task MessageReceived(MessageReceivedContext context)
     {
@@ -54,7 +51,7 @@ internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration
         {
             ClientId = context.Options.ClientId, Nonce = context.Nonce, ValidatedIdToken = token, ProtocolMessage = context.TokenEndpointResponse,
         });
-        context.Properties!.StoreTokens([new AuthenticationToken { Name = IdToken, Value = context.TokenEndpointResponse!.IdToken }]);
+        context.Properties!.StoreTokens([new AuthenticationToken { Name = ProviderSignIn.IdToken, Value = context.TokenEndpointResponse!.IdToken }]);
 
         // by issuer and subject alone: e-mail addresses change hands
         var account = await accounts.FindAsync(token.Issuer, token.Subject, context.HttpContext.RequestAborted);
@@ -68,7 +65,7 @@ internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration
     {
         var tokens = new AuthenticationProperties();
         tokens.StoreTokens(context.Properties!.GetTokens());
-        await context.HttpContext.SignInAsync(OpenIdConnectRegistration.Linking, newcomer.Principal, tokens);
+        await context.HttpContext.SignInAsync(ProviderSignIn.Linking, newcomer.Principal, tokens);
         context.HandleResponse();
         context.Response.Redirect(Addresses.With("/sign-in/link", ("to", context.Properties!.RedirectUri)));
     }
@@ -99,17 +96,4 @@ internal sealed class OpenIdConnectAnswers(AccountStore accounts, IConfiguration
 
     private static Task<OpenIdConnectConfiguration> ProviderAsync(BaseContext<OpenIdConnectOptions> context) =>
         context.Options.ConfigurationManager!.GetConfigurationAsync(context.HttpContext.RequestAborted);
-}
-
-/// <summary>Who somebody is at the identity provider. Issuer and subject are his key.</summary>
-/// <param name="Name">for showing only</param>
-internal sealed record NewcomerFromProvider(string Issuer, string Subject, string? Name)
-{
-    public ClaimsPrincipal Principal => new(new ClaimsIdentity(
-        [new(AccountClaims.Issuer, Issuer), new(AccountClaims.Account, Subject), new(AccountClaims.Name, Name ?? "")], OpenIdConnectRegistration.Linking));
-
-    /// <summary>Whom the provider has just vouched for in this browser, with the token to sign out with; null: nobody.</summary>
-    public static async Task<(NewcomerFromProvider Who, AuthenticationProperties Tokens)?> OfAsync(HttpContext http) =>
-        await http.AuthenticateAsync(OpenIdConnectRegistration.Linking) is { Succeeded: true, Principal: var user, Properties: var properties }
-            ? (new(user.FindFirstValue(AccountClaims.Issuer)!, user.FindFirstValue(AccountClaims.Account)!, user.FindFirstValue(AccountClaims.Name) is { Length: > 0 } name ? name : null), properties) : null;
 }

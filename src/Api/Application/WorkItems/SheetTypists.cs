@@ -1,7 +1,7 @@
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
 
-namespace Procedures.Api.Portal.WorkItems.Inbox;
+namespace Procedures.Api.Application.WorkItems;
 
 /// <summary>Says who else is at the same shared sheet: both may write, and a row is written once.</summary>
 public sealed class SheetTypists(SheetStore sheets, TimeProvider time)

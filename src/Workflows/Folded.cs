@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Procedures.Api.Storage.Database;
+namespace Procedures;
 
 /// <summary>
 /// A text as people search for it: "Nguyễn  Đức" → "nguyen duc". Marks are dropped (composed and decomposed letters alike), đ (and what looks like it) becomes d,
@@ -26,9 +26,4 @@ public static class Folded
         }
         return folded.ToString().TrimEnd();
     }
-
-    /// <summary>The words of a search, each as a LIKE pattern with \ before what LIKE would take for its own.</summary>
-    public static IEnumerable<string> Patterns(string? query) =>
-        Of(query).Split(' ', StringSplitOptions.RemoveEmptyEntries).Take(8)
-            .Select(word => $"%{word.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("%", "\\%", StringComparison.Ordinal).Replace("_", "\\_", StringComparison.Ordinal)}%");
 }

@@ -2,26 +2,20 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Procedures.Api.Application.Access;
+using Procedures.Api.Portal.Access;
 using Procedures.Api.Storage.Database;
 
-namespace Procedures.Api.Portal.Access;
+namespace Procedures.Api.Host.Access;
 
 /// <summary>Sign-in at the identity provider that the configuration names: authorisation code with PKCE.</summary>
 internal static class OpenIdConnectRegistration
 {
-    public const string Scheme = OpenIdConnectDefaults.AuthenticationScheme;
-
-    /// <summary>Somebody whom the provider has vouched for and of whom it is not known yet who he is here.</summary>
-    public const string Linking = "linking";
-
     /// <summary>How long he may take to say so, and to sign in over there.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromHours(1);
 
     /// <summary>Never HS256, whose key would be the client's secret, and never "none".</summary>
     public static readonly string[] Asymmetric = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512"];
-
-    /// <summary>Whether the configuration names an identity provider.</summary>
-    public static bool NamesIdentityProvider(this IConfiguration configuration) => !string.IsNullOrWhiteSpace(configuration["OpenIdConnect:Authority"]);
 
     /// <summary>Adds the provider when the configuration names one, otherwise nothing. Refuses, in one sentence, half a provider.</summary>
     public static AuthenticationBuilder AddProceduresOpenIdConnect(this AuthenticationBuilder builder, IConfiguration configuration)
@@ -30,16 +24,16 @@ internal static class OpenIdConnectRegistration
         var (authority, client, secret) = (Authority(configuration), Required(configuration, "ClientId"), Required(configuration, "ClientSecret"));
         builder.Services.AddScoped<OpenIdConnectAnswers>();
         return builder
-            .AddCookie(Linking, options =>
+            .AddCookie(ProviderSignIn.Linking, options =>
             {
-                options.Cookie.Name = Linking;
+                options.Cookie.Name = ProviderSignIn.Linking;
                 options.Cookie.Path = "/sign-in";
                 options.Cookie.SameSite = SameSiteMode.Lax;
                 options.Cookie.SecurePolicy = CookieSecurePolicy.SameAsRequest;
                 options.ExpireTimeSpan = Patience;
                 options.SlidingExpiration = false;
             })
-            .AddOpenIdConnect(Scheme, options =>
+            .AddOpenIdConnect(ProviderSignIn.Scheme, options =>
             {
                 (options.Authority, options.ClientId, options.ClientSecret) = (authority.OriginalString.TrimEnd('/'), client, secret);
                 options.RequireHttpsMetadata = !authority.IsLoopback;

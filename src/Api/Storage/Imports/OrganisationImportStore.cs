@@ -1,22 +1,16 @@
 using System.Collections.Immutable;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Imports;
 using Procedures.Api.Storage.Register;
-using Procedures.Api.Storage.Rules;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 using static Procedures.Api.Storage.Database.Column;
 
-namespace Procedures.Api.Application.Imports;
+namespace Procedures.Api.Storage.Imports;
 
-/// <summary>Sets a list of organisations against the tree, writes it, and takes it back. A province has six thousand: they fit into memory.</summary>
-internal sealed class OrganisationImports(IStore store, CaseClock clock)
+/// <summary>Writes a list of organisations into the tree, or takes it back: inside the one transaction of the act.</summary>
+public static class OrganisationImportStore
 {
-    private const int Block = 500;
-
     private static readonly Statement Listed = new("select number, sheet, row, state, line, told from import_rows where import = $1 and state in ('new', 'changed', 'same') order by number", Int);
     private static readonly Statement SetWritten = new("update import_rows set organisation = $3, record = $4 where import = $1 and number = $2", Int, Int, Int, Str);
     private static readonly Statement Written = new("select number, state, organisation, record from import_rows where import = $1 and state in ('new', 'changed') order by number", Int);
@@ -28,25 +22,12 @@ internal sealed class OrganisationImports(IStore store, CaseClock clock)
         union select organisation from administration_acts where organisation is not null and number > $1
         """, Int);
 
-    public async Task<(ImportCounts Counts, ImportHead Head)> PreviewAsync(Import import, IListFile file, ReferenceData register, DateOnly asOf, CancellationToken cancel)
-    {
-        var directory = register.Directory;
-        OrganisationLine[] lines = [.. file.Organisations()];
-        OrganisationLine[] used = [.. lines.Where(line => line.Skipped is null && line.Faults.IsEmpty)];
-        var matched = new OrganisationMatching([.. used.Select(Of)], directory, asOf, clock.Now).All().Zip(used).ToDictionary(pair => pair.Second.At, pair => pair.First);
-        var counts = new Dictionary<string, int>();
-        var staged = lines.Select((line, at) => Stage(at + 1, line, matched.GetValueOrDefault(line.At), import.Reach, directory)).ToArray();
-        foreach (var line in staged) counts[line.State.Id()] = counts.GetValueOrDefault(line.State.Id()) + 1;
-        foreach (var block in staged.Chunk(Block)) await store.ImportAsync([StagedLine.Table(import.Number, block)], cancel);
-        return (ImportCounts.From(counts), ImportHead.Of(file.Head));
-    }
-
-    public async Task<ImportWritten> ConfirmAsync(ITransaction session, Import import, OrganisationDirectory directory)
+    public static async Task<ImportWritten> ConfirmAsync(ITransaction session, Import import, OrganisationDirectory directory, Instant now)
     {
         var rows = new List<(int Number, LinePlace At, string State, ListedOrganisation Line, LineRemarks Told)>();
         await session.ReadAsync(new Query(Listed.With(import.Number), row => rows.Add((row.Int(0), new(row.Text(1), row.Int(2)), row.Text(3), ImportJson.Read<ListedOrganisation>(row.Text(4)), ToldOf(row.TextOrNull(5))))));
         // the tree may be another than the one that was looked at: what comes out differently now waits, and so does what hangs below it
-        var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, clock.Now).All();
+        var matched = new OrganisationMatching([.. rows.Select(row => row.Line)], directory, import.AsOf, now).All();
         var late = rows.Zip(matched).Select(pair => pair.Second.State.Id() != pair.First.State || !pair.Second.Changes.SequenceEqual(pair.First.Told.Changes)).ToArray();
         var waiting = new HashSet<OrganisationId>();
         for (var more = true; more;)
@@ -106,28 +87,8 @@ internal sealed class OrganisationImports(IStore store, CaseClock clock)
         return new(import.Outcome! with { TakenBack = back, KeptCount = kept.Count, Kept = [.. kept.Take(20)] }, With(directory, after.Values));
     }
 
-    private static ListedOrganisation Of(OrganisationLine line) => new(line.Code, line.Provisional, line.Name, line.Parent, line.NameEn, line.Type, line.Kind, line.Area, line.Flags, line.Founded, line.Members);
-
-    private static StagedLine Stage(int number, OrganisationLine line, MatchedOrganisation? matched, OrganisationId reach, OrganisationDirectory directory)
-    {
-        var staged = new StagedLine(number, line.At, RowState.Error, line.Name);
-        if (line.Skipped is { } why) return staged with { State = RowState.Skipped, Told = Told([], Skips.Words(why)) };
-        if (matched is null) return staged with { Told = Told([], line.Faults[0].Words) };
-        if (matched.State is RowState.New or RowState.Changed && reach != directory.Root && !MayChange(matched.Organisation!, reach, directory))
-            return staged with { Told = Told([], new("Đồng chí chỉ thêm, sửa được chi bộ trực thuộc tổ chức của mình.", "You may only add and change cells below your own organisation.")) };
-        return staged with
-        {
-            State = matched.State, Organisation = matched.Organisation?.Id, Line = ImportJson.Write(Of(line)), Told = matched.Changes.IsEmpty && matched.Reason is null ? null : Told(matched.Changes, matched.Reason),
-        };
-    }
-
-    private static bool MayChange(Organisation one, OrganisationId reach, OrganisationDirectory directory) =>
-        OrganisationTypes.IsCell(one.Types[^1].Value) && one.Parents[^1].Value is { } above && directory.Find(above) is not null && directory.IsWithin(above, reach, one.Parents[^1].From)
-        && (directory.Find(one.Id) is null || directory.IsWithin(one.Id, reach, one.Parents[^1].From));
-
     private static OrganisationDirectory With(OrganisationDirectory directory, IEnumerable<Organisation> all) =>
         new(directory.Version, all, directory.AllPosts, directory.AllAbsences, directory.AllSeats);
 
-    private static string Told(ImmutableArray<FieldChange> changes, Text? reason) => ImportJson.Write(new LineRemarks(changes, reason));
     private static LineRemarks ToldOf(string? told) => told is null ? LineRemarks.Nothing : ImportJson.Read<LineRemarks>(told);
 }

@@ -1,0 +1,23 @@
+using Microsoft.AspNetCore.Identity;
+using Procedures.Api.Storage.Access;
+
+namespace Procedures.Api.Application.Access;
+
+/// <summary>Hashes the passwords that people choose, and checks any password against its hash.</summary>
+public static class PasswordHashes
+{
+    private static readonly PasswordHasher<string> Hasher = new();
+    private static readonly string NobodysHash = Hasher.HashPassword("", Guid.NewGuid().ToString());
+
+    public static string Hash(string password) => Hasher.HashPassword("", Credentials.Normalized(password));
+
+    public static bool Matches(Account account, string password) => FormThatFits(account.PasswordHash!, password) is not null;
+
+    /// <summary>The letters of which the hash was made: as they are written, or as an earlier version took them from the keyboard. Null: another password.</summary>
+    public static string? FormThatFits(string hash, string password) => OneTimePasswords.IsHash(hash)
+        ? OneTimePasswords.Matches(hash, password) ? password : null
+        : new[] { Credentials.Normalized(password), password }.Distinct(StringComparer.Ordinal).FirstOrDefault(form => Hasher.VerifyHashedPassword("", hash, form) != PasswordVerificationResult.Failed);
+
+    /// <summary>Does the work of a check and no more, so that the time of an answer does not tell whether an account exists.</summary>
+    public static void CheckAgainstNobody(string password) => FormThatFits(NobodysHash, password);
+}

@@ -1,0 +1,39 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Campaigns;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Application.Designing;
+using Procedures.Api.Application.Exports;
+using Procedures.Api.Application.Figures;
+using Procedures.Api.Application.Imports;
+using Procedures.Api.Application.Meetings;
+using Procedures.Api.Application.Papers;
+using Procedures.Api.Application.Ratings;
+using Procedures.Api.Application.Register;
+using Procedures.Api.Application.Rules;
+using Procedures.Api.Application.Setup;
+using Procedures.Api.Application.Timers;
+using Procedures.Api.Application.WorkItems;
+
+namespace Procedures.Api.Application;
+
+public static class ApplicationRegistration
+{
+    /// <summary>The commands and queries of every subject. Needs the storage.</summary>
+    public static IServiceCollection AddApplication(this IServiceCollection services, IConfiguration configuration) => services
+        .AddUsers(configuration)
+        .AddTimers(configuration)
+        .AddCases()
+        .AddWorkItems()
+        .AddMeetings()
+        .AddRatings()
+        .AddCampaigns()
+        .AddCampaignService()
+        .AddOrganisations()
+        .AddFigures()
+        .AddPapers()
+        .AddOverrides()
+        .AddDesigning()
+        .AddImports(configuration)
+        .AddLists()
+        .AddSetup();
+}

@@ -1,0 +1,15 @@
+using Procedures.Api.Application.Designing.Simulator;
+
+namespace Procedures.Api.Application.Designing;
+
+public static class DesigningRegistration
+{
+    /// <summary>Procedures: drawing, trying and publishing them.</summary>
+    public static IServiceCollection AddDesigning(this IServiceCollection services) => services
+        .AddSingleton<ProcedureQueries>()
+        .AddSingleton<Retiring>()
+        .AddSingleton<DefinitionWork>()
+        .AddSingleton<PublishingWork>()
+        .AddSingleton<Patterns>()
+        .AddSingleton<Simulations>();
+}

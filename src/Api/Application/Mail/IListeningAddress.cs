@@ -1,0 +1,7 @@
+namespace Procedures.Api.Application.Mail;
+
+/// <summary>Where the host listens. Links in mails lead there while the settings name no public address.</summary>
+public interface IListeningAddress
+{
+    string? First { get; }
+}

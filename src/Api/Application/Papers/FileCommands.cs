@@ -1,0 +1,27 @@
+using Procedures.Api.Application.Access;
+using Procedures.Api.Storage.Cases;
+using Procedures.Api.Storage.Running;
+using Procedures.Running;
+
+namespace Procedures.Api.Application.Papers;
+
+/// <summary>Takes the files that people upload. A file belongs to nobody's case until a step names it.</summary>
+public sealed class FileCommands(FileStore files, IConfiguration configuration)
+{
+    private const long DefaultMost = 20 * 1024 * 1024;
+    private static readonly Refusal WrongType = new("wrong-file-type", "Chỉ nhận tệp PDF, ảnh (PNG, JPEG) và văn bản (DOCX, XLSX, ODT).", "Only PDF, images (PNG, JPEG) and documents (DOCX, XLSX, ODT) are taken.");
+
+    public long MaxBytes => configuration.GetValue("Files:MaxBytes", DefaultMost);
+
+    public async Task<(StoredFile? File, Refusal? Refusal)> SaveAsync(Viewer viewer, Stream content, string name, CancellationToken cancel = default) =>
+        await files.SaveAsync(content, name, viewer.Person, MaxBytes, cancel: cancel) switch
+        {
+            FileSaving.Saved { File: var stored } => (stored, null),
+            FileSaving.TooLarge => (null, Refusals.TooLarge),
+            FileSaving.TooMuch => (null, UploadAllowances.Spent),
+            _ => (null, WrongType),
+        };
+
+    /// <summary>What the files of a case are called. The caller has found the case for its viewer.</summary>
+    public Task<IReadOnlyDictionary<string, string>> NamesAsync(CaseId @case) => files.NamesAsync(@case);
+}

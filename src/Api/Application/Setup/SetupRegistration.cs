@@ -1,0 +1,12 @@
+namespace Procedures.Api.Application.Setup;
+
+public static class SetupRegistration
+{
+    /// <summary>The first day of an office.</summary>
+    public static IServiceCollection AddSetup(this IServiceCollection services) => services
+        .AddSingleton<SetupQueries>()
+        .AddSingleton<FirstDayCommands>()
+        .AddSingleton<SwitchCommands>()
+        .AddSingleton<PaperBookCommands>()
+        .AddSingleton<MailTrial>();
+}

@@ -1,0 +1,66 @@
+using Npgsql;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Timers;
+using Quartz;
+
+namespace Procedures.Api.Host.Timers;
+
+internal static class JobsRegistration
+{
+    private static readonly TimeSpan Tick = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan Tidy = TimeSpan.FromHours(1);
+
+    /// <summary>
+    /// Quartz runs what falls due: clustered on the same PostgreSQL, or in memory beside SQLite.
+    /// With a movable clock (Clock:Start) nothing ticks, and <see cref="IClockAdvance"/> runs what fell due.
+    /// </summary>
+    public static IServiceCollection AddJobs(this IServiceCollection services, IConfiguration configuration)
+    {
+        if (CaseClock.Parse(configuration["Clock:Start"]) is null) AddQuartz(services, configuration["Database:Postgres"]);
+        return services;
+    }
+
+    private static void AddQuartz(IServiceCollection services, string? postgres)
+    {
+        services.AddQuartz(quartz =>
+        {
+            quartz.ConfigureScheduler(options =>
+            {
+                options.InstanceName = "procedures";
+                // a job that knows stops at the next safe place, and the host need not wait for a whole province
+                options.ShutdownJobInterruption = ShutdownJobInterruption.WhenWaitingForJobs;
+            });
+            if (postgres is { Length: > 0 })
+            {
+                quartz.UsePersistentStore(store =>
+                {
+                    store.UsePostgres(NpgsqlFactory.Instance, postgres);
+                    store.ProvisionSchema();
+                    // A tick that was missed is no loss: the next one finds the same work. A host that dies is noticed within seconds.
+                    store.ConfigureStore(options => options.MisfireThreshold = TimeSpan.FromSeconds(10));
+                    store.UseClustering(cluster =>
+                    {
+                        cluster.CheckinInterval = TimeSpan.FromSeconds(5);
+                        cluster.CheckinMisfireThreshold = TimeSpan.FromSeconds(5);
+                    });
+                });
+                quartz.ConfigureScheduler(options => options.GenerateInstanceId = true);
+            }
+            else
+            {
+                quartz.UseInMemoryStore(_ => { });
+            }
+            Every<DueJob>(quartz, "due", Tick);
+            Every<OpeningsJob>(quartz, "openings", Tick);
+            Every<AnchorJob>(quartz, "anchor", Tick);
+            Every<CountJob>(quartz, "count", Tick);
+            Every<RecountJob>(quartz, "recounts", Tick);
+            Every<OutboxJob>(quartz, "outbox", Tick);
+            Every<TidyJob>(quartz, "tidy", Tidy);
+        });
+        services.AddQuartzHostedService(options => options.WaitForJobsToComplete = true);
+    }
+
+    private static void Every<T>(IQuartzBuilder quartz, string name, TimeSpan pause) where T : IJob =>
+        quartz.ScheduleJob<T>(trigger => trigger.WithIdentity(name).WithSimpleSchedule(schedule => schedule.WithInterval(pause).RepeatForever()).StartNow());
+}

@@ -1,0 +1,24 @@
+using System.Security.Claims;
+
+namespace Procedures.Api.Portal.Access;
+
+/// <summary>The claims that every way of signing in ends with.</summary>
+public static class AccountClaims
+{
+    /// <summary>The account's id in this installation; from an identity provider, its subject until the account is found.</summary>
+    public const string Account = "sub";
+    public const string Name = "name";
+    public const string Issuer = "iss";
+    /// <summary>The account's stamp when the session began.</summary>
+    public const string Stamp = "stamp";
+    /// <summary>The session was opened with a one-time password: all it can do is choose another.</summary>
+    public const string OneTime = "one-time";
+
+    public static IEnumerable<Claim> Of(string account, string name, string stamp, bool oneTime = false)
+    {
+        yield return new Claim(Account, account);
+        yield return new Claim(Name, name);
+        if (stamp.Length > 0) yield return new Claim(Stamp, stamp);
+        if (oneTime) yield return new Claim(OneTime, "true");
+    }
+}

@@ -1,0 +1,26 @@
+namespace Procedures.Api.Storage.Database;
+
+/// <summary>The common case of reading: one statement, whose rows become a list.</summary>
+internal static class RowLists
+{
+    public static async Task<List<T>> ListAsync<T>(this IDatabase database, Call call, Func<Row, T> read, CancellationToken cancel = default)
+    {
+        var rows = new List<T>();
+        await database.ReadAsync(cancel, new Query(call, row => rows.Add(read(row))));
+        return rows;
+    }
+
+    public static async Task<List<T>> ListAsync<T>(this ITransaction transaction, Call call, Func<Row, T> read)
+    {
+        var rows = new List<T>();
+        await transaction.ReadAsync(new Query(call, row => rows.Add(read(row))));
+        return rows;
+    }
+
+    /// <summary>For a statement that always has one row, such as a count.</summary>
+    public static async Task<T> SingleAsync<T>(this IDatabase database, Call call, Func<Row, T> read, CancellationToken cancel = default) =>
+        (await database.ListAsync(call, read, cancel)).Single();
+
+    public static async Task<bool> AnyAsync(this IDatabase database, Call call, CancellationToken cancel = default) =>
+        (await database.ListAsync(call, _ => true, cancel)).Count > 0;
+}

@@ -1,0 +1,63 @@
+using System.Globalization;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
+using Procedures.Organisations;
+using static Procedures.Api.Storage.Database.Column;
+
+namespace Procedures.Api.Storage.Register;
+
+/// <summary>What an organisation holds, as an act on it has to know.</summary>
+/// <param name="Others">applicants and sympathisers</param>
+/// <param name="VisibleCases">open cases that are not need-to-know: nobody is told the other number</param>
+public readonly record struct OrganisationContents(int Members, int Others, int OpenCases, int VisibleCases);
+
+/// <summary>What an edit of the register by hand reads before it decides.</summary>
+public sealed class RegisterEditStore(IDatabase database)
+{
+    // what a campaign has opened for everybody follows the register
+    private static readonly Statement OpenCaseOf = new($"select number from cases where subject_person = $1 and parent is null and status in ('running', 'suspended') and {ByClass.Open} order by opened_at limit 1", Int);
+    // of need-to-know cases nobody is told a number
+    private static readonly Statement OpenCasesAt = new($"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from cases where organisation = $1 and status in ('running', 'suspended')", Int);
+    private static readonly Statement SameName = new("select id, name, birth_date, birth_known, state from persons where search = $1 order by id", Str);
+    private static readonly Statement MembersBelow = new("select count(*) from persons where unit_path >= $1 and unit_path < $2 and state in ('official', 'probationary')", Str, Str);
+
+    public Task<int> CountMembersAsync(string path) => database.SingleAsync(MembersBelow.With(path, SubCaseStore.EndOf(path)), row => (int)row.Long(0));
+
+    /// <summary>Those of the register who have this name and were born on this day.</summary>
+    public static async Task<List<(PersonId Id, string State)>> FindSameAsync(ITransaction transaction, string name, KnownDay born)
+    {
+        var same = new List<(PersonId, string)>();
+        await transaction.ReadAsync(new Query(SameName.With(Folded.Of(name)), row =>
+        {
+            if (row.DayOrNull(2) is { } first && MemberActs.IsSame(name, born, row.Text(1), new KnownDay(first, (KnownPart)row.Int(3)))) same.Add((row.Person(0), row.Text(4)));
+        }));
+        return same;
+    }
+
+    /// <summary>The number of the oldest open case about a person that is not need-to-know.</summary>
+    public static async Task<string?> OpenCaseAsync(ITransaction transaction, PersonId person) =>
+        (await transaction.ListAsync(OpenCaseOf.With(person), row => row.Text(0))).FirstOrDefault();
+
+    /// <summary>Whether a need-to-know case about a person is open.</summary>
+    public static async Task<bool> IsUnderReviewAsync(ITransaction transaction, PersonId person) =>
+        (await transaction.ListAsync(StepStatements.ReadRestricted.With(person), _ => true)).Count > 0;
+
+    public static async Task<PersonId> TakePersonIdAsync(ITransaction transaction) =>
+        (await transaction.ListAsync(StepStatements.TakePersonId.With(), row => new PersonId(int.Parse(row.Text(0), CultureInfo.InvariantCulture)))).Single();
+
+    public static async Task<OrganisationContents> ContentsAsync(ITransaction transaction, OrganisationId organisation, DateOnly on)
+    {
+        var (members, others, open, visible) = (0, 0, 0, 0);
+        await transaction.ReadAsync(
+            new(OpenCasesAt.With(organisation), row => (open, visible) = ((int)row.Long(0), (int)row.Long(1))),
+            new(StepStatements.ReadRoll.With(organisation, on), row =>
+            {
+                var person = MemberJson.Read(row.Text(0));
+                if (person.IsMember) members++;
+                else if (person.State is MemberStates.Applicant or MemberStates.Sympathiser) others++;
+            }));
+        return new(members, others, open, visible);
+    }
+}

@@ -1,0 +1,69 @@
+using System.Reflection;
+using NetArchTest.Rules;
+using Procedures.Api.Application;
+using Procedures.Api.Portal;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Schema;
+using Quartz;
+
+namespace Procedures.Api.Tests.Architecture;
+
+/// <summary>What the references between the projects cannot say by themselves.</summary>
+public sealed class LayerTests
+{
+    private static readonly Assembly StorageLayer = typeof(IDatabase).Assembly;
+    private static readonly Assembly ApplicationLayer = typeof(ApplicationRegistration).Assembly;
+    private static readonly Assembly PortalLayer = typeof(PortalPage).Assembly;
+    private static readonly Assembly HostLayer = typeof(Program).Assembly;
+
+    [Fact]
+    public void Only_storage_can_write_SQL()
+    {
+        new[] { typeof(IStore), typeof(Statement), typeof(ManyStatement), typeof(Row), typeof(ProceduresDb) }.ShouldAllBe(type => !type.IsVisible);
+        new[] { typeof(Call), typeof(Query) }.SelectMany(type => type.GetConstructors()).ShouldBeEmpty();
+        var friends = StorageLayer.GetCustomAttributes<System.Runtime.CompilerServices.InternalsVisibleToAttribute>();
+        friends.Select(friend => friend.AssemblyName).ShouldBe(["Procedures.Api.Tests", "Procedures.Journeys", "Procedures.Benchmarks", "Procedures.Migrate"], ignoreOrder: true);
+    }
+
+    [Fact]
+    public void Pages_and_commands_use_no_database_library()
+    {
+        string[] libraries = ["Microsoft.EntityFrameworkCore", "Microsoft.Data.Sqlite", "Npgsql", "System.Data"];
+        UsersOf(libraries, PortalLayer).ShouldBeEmpty();
+        UsersOf(libraries, ApplicationLayer).ShouldBeEmpty();
+        UsersOf(libraries, StorageLayer).ShouldNotBeEmpty();
+    }
+
+    [Fact]
+    public void A_page_asks_the_application_and_never_a_store()
+    {
+        var services = StorageLayer.GetExportedTypes().Where(IsService).Except([typeof(CaseClock)]);
+        string[] names = [.. services.Select(type => type.FullName!)];
+        UsersOf(names, PortalLayer).ShouldBeEmpty();
+        UsersOf(names, ApplicationLayer).ShouldNotBeEmpty();
+    }
+
+    [Fact]
+    public void Jobs_keep_the_names_that_released_databases_hold()
+    {
+        var jobs = HostLayer.GetTypes().Where(typeof(IJob).IsAssignableFrom).Select(job => $"{job.FullName}, {job.Assembly.GetName().Name}").ToArray();
+        foreach (var released in new[] { "Due", "Openings", "Anchor", "Count", "Recount", "Outbox", "Tidy" })
+            jobs.ShouldContain($"Procedures.Api.Timers.{released}Job, Procedures.Api");
+    }
+
+    /// <summary>Records, constants and exceptions are values, which every layer may name.</summary>
+    private static bool IsService(Type type)
+    {
+        var isRecord = type.GetMethod("<Clone>$") is not null;
+        var isStatic = type is { IsAbstract: true, IsSealed: true };
+        if (isStatic) return type.Name.EndsWith("Store", StringComparison.Ordinal);
+        return !type.IsValueType && !isRecord && !typeof(Exception).IsAssignableFrom(type);
+    }
+
+    private static string[] UsersOf(string[] names, Assembly layer)
+    {
+        var result = Types.InAssembly(layer).ShouldNot().HaveDependencyOnAny(names).GetResult();
+        return [.. result.FailingTypes.Select(type => $"{type.FullName}: {type.Explanation}")];
+    }
+}
