@@ -1,3 +1,4 @@
+using Procedures.Api.Application;
 using System.Collections.Immutable;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -45,7 +46,7 @@ public sealed class Installation : IAsyncDisposable
         await PreparedDatabases.FillAsync(database);
         var configuration = new ConfigurationBuilder().AddInMemoryCollection(database)
             .AddInMemoryCollection(new Dictionary<string, string?> { ["Workflows"] = Path.Combine(Repository.Root, "workflows"), ["Clock:Start"] = $"{today}T08:00" }).Build();
-        var services = new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(configuration).AddStorage(configuration).AddTimers(configuration).AddUsers(configuration).AddCases().AddWorkItems().AddOrganisations().AddImports(configuration).AddLists().AddRatings().AddFigures();
+        var services = new ServiceCollection().AddLogging().AddSingleton<IConfiguration>(configuration).AddStorage(configuration).AddSingleton(new DemoMode(On: false)).AddApplication(configuration);
         if (watch is not null) services.AddSingleton(watch);
         var provider = services.BuildServiceProvider();
         await provider.PrepareStorageAsync();
@@ -102,8 +103,8 @@ public sealed class Installation : IAsyncDisposable
     {
         var members = new Dictionary<string, MemberRecord>();
         var reads = Get<MemberStore>();
-        foreach (var row in (await reads.ListAsync(ReadScope.Clock with { UnitPaths = ["/"] }, new MemberFilter(Size: 200))).Items)
-            members.Add(row.Name, (await reads.FindAsync(ReadScope.Clock, row.Person, Get<CaseClock>().Today))!.Record);
+        foreach (var row in (await reads.ListAsync(ReadScope.ForSystem with { UnitPaths = ["/"] }, new MemberFilter(Size: 200))).Items)
+            members.Add(row.Name, (await reads.FindAsync(ReadScope.ForSystem, row.Person, Get<CaseClock>().Today))!.Record);
         return members;
     }
 
