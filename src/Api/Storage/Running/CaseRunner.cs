@@ -24,7 +24,7 @@ public sealed partial class CaseRunner(IDatabase database, ReferenceDataCache re
     /// <summary>Gives a command to a case.</summary>
     public async Task<RunResult> HandleAsync(CaseId @case, Command command, Idempotency? idempotency = null, CancellationToken cancel = default)
     {
-        var attempt = new Attempt { Command = command };
+        var attempt = new Attempt(command);
         var result = await PersistAsync(() => database.RunAsync(session => OnceAsync(session, attempt.Lost, idempotency, () => StepAsync(session, @case, attempt, idempotency)), attempt.Alone, cancel), cancel, lost: attempt.Forget);
         if (attempt.Alone && TreeChanged is { } follow) await follow();
         await ToldAsync([result], cancel);
@@ -60,90 +60,6 @@ public sealed partial class CaseRunner(IDatabase database, ReferenceDataCache re
         if (answered is null) return null;
         if (!answered.Body.AsSpan().SequenceEqual(idempotency.Body)) return new RunResult.Refused(Idempotency.KeyReused);
         return await StateAsync(session.ReadAsync, answered.Case) is { } @case ? new RunResult.Done(@case, answered.Answer, answered.Entry, Repeated: true) : new RunResult.NotFound();
-    }
-
-    private async Task<RunResult> StepAsync(ITransaction session, CaseId id, Attempt attempt, Idempotency? idempotency)
-    {
-        // posts and the tree are changed one after the other over all hosts, by cases as by hand
-        if (attempt.Alone) await AuditLog.NextAsync(session, 0);
-        CaseState? before = null;
-        string unitPath = "";
-        byte[] head = [];
-        long version = 0;
-        var closedAt = 0;
-        await session.ReadAsync(new Query(StepStatements.ReadCase.With(id), row =>
-        {
-            before = StoredCases.StateOf(row, 0);
-            if (before is null) closedAt = row.Int(1);
-            unitPath = row.Text(2);
-            head = row.Bytes(3);
-            version = row.Long(4);
-        }));
-        if (closedAt > 0) before = await StoredCases.ClosedAsync(session.ReadAsync, id, closedAt);
-        if (before is null) return new RunResult.NotFound();
-        if (attempt is { Head: { } written, Done: { } answered } && await WasWrittenAsync(session, id, answered.Entry, written)) return answered;
-
-        var now = clock.Now;
-        var current = await register.AtAsync(version, session.ReadAsync);
-        var definition = Deciding.DefinitionFor(attempt.Command, before, current.Definitions);
-        // A lost race is decided again only while the item is the one that the person saw.
-        if (attempt.Command is CompleteWorkItem { Version: null } done && before.WorkItems.GetValueOrDefault(done.WorkItem) is { } item) attempt.Command = done with { Version = item.Version };
-
-        var facts = current.Facts();
-        var loader = new FactLoader(session.ReadAsync, now) { Case = id };
-        StepRows rows;
-        Accepted accepted;
-        ImmutableArray<(string Field, byte[] Key)> identities;
-        ImmutableArray<(CaseId Case, AnswerAlike Command)> follow;
-        try
-        {
-            var decision = await Deciding.DecideAsync(before, definition, facts, attempt.Command, now, current, loader, session.ReadAsync);
-            if (decision is Refused refused)
-            {
-                if (await HasMovedAsync(session, before)) throw new LostRace();
-                return new RunResult.Refused(refused.Refusal) { Barred = refused.Barred };
-            }
-            accepted = (Accepted)decision;
-            if (accepted.Events.IsEmpty) return new RunResult.Done(before, accepted.Answer, before.Version) { Wrote = false };
-            var others = accepted.Events.Only<OtherOpened>().ToArray();
-            // whoever takes numbers of another procedure does so alone
-            if (!attempt.Alone && (EffectRows.ChangesTree(accepted.Events) || others.Length > 0))
-            {
-                attempt.Alone = true;
-                throw new LostRace();
-            }
-
-            identities = StepRows.Identities(accepted, definition, settings.SubjectKey);
-            foreach (var identity in identities)
-            {
-                CaseId? other = null;
-                await session.ReadAsync(new Query(StepStatements.ReadOpenSubject.With(before.Procedure, identity.Key), row => other = row.Case(0)));
-                if (other is null || other == id) continue;
-                return definition.Class.IsNeedToKnow() ? new RunResult.Refused(Refusal.At(identity.Field, Refusal.SpeakFirst.Code, Refusal.SpeakFirst.Sentence)) : new RunResult.Refused(Refusal.At(identity.Field, AlreadyOpen.Code, AlreadyOpen.Sentence), other);
-            }
-
-            rows = await RowsAsync(before, accepted, attempt.Command, definition, current, loader, now, unitPath, head, idempotency);
-            foreach (var other in others)
-            {
-                var (opened, more) = await OpenAsync(session.ReadAsync, NumbersOf(session), other.Procedure, new OpenCase(CaseIds.New(), other.Organisation, other.Subject, other.Data) { By = Actor.Clock }, null);
-                // one that is open already goes on; a procedure that is not in use opens nothing
-                if (opened is RunResult.Refused { Refusal: var no } && no.Code != AlreadyOpen.Code) return new RunResult.Refused(no);
-                foreach (var call in more?.Calls ?? []) rows.Add(call);
-            }
-            foreach (var handed in accepted.Events.Only<PapersHandedOver>())
-                foreach (var call in await TakenOverAsync(session, handed, TakeOverPapers.Of(accepted.State, handed, attempt.Command.By), current, now)) rows.Add(call);
-            follow = await AnswerJoinedAsync(session, accepted, definition, attempt.Command.By, current, now, rows);
-        }
-        catch (InvalidOperationException torn)
-        {
-            if (await HasMovedAsync(session, before)) throw new LostRace(torn);
-            throw;
-        }
-        if (!accepted.State.IsClosed) foreach (var identity in identities) rows.Add(StepStatements.KeepSubject.With(before.Procedure, identity.Key, id));
-        var result = new RunResult.Done(accepted.State, accepted.Answer, accepted.State.Version) { Joined = follow };
-        (attempt.Head, attempt.Done) = (rows.Head, result);
-        await session.CommitAsync(rows.Calls);
-        return result;
     }
 
     private async Task<StepRows> RowsAsync(CaseState? before, Accepted accepted, Command command, Definition definition, ReferenceData current, FactLoader loader, Instant now,
@@ -222,22 +138,6 @@ public sealed partial class CaseRunner(IDatabase database, ReferenceDataCache re
                 await Task.Delay(Random.Shared.Next(50, 150 * Math.Min(tries, 5)), cancel);
             }
         }
-    }
-
-    /// <summary>What one command has tried so far.</summary>
-    private sealed class Attempt
-    {
-        public required Command Command { get; set; }
-        public byte[]? Head { get; set; }
-        /// <summary>What is answered once it is written.</summary>
-        public RunResult.Done? Done { get; set; }
-        /// <summary>It changes what all hosts hold in memory: the next try has the register to itself.</summary>
-        public bool Alone { get; set; }
-        /// <summary>Somebody else wrote first, or it was this very request.</summary>
-        public bool Lost { get; private set; }
-
-        /// <summary>Nothing of the last try was written.</summary>
-        public void Forget() => (Head, Lost) = (null, true);
     }
 
     private sealed record Answered(byte[] Body, CaseId Case, int Entry, Answer Answer)
