@@ -1,3 +1,6 @@
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Application.Cases;
+using Procedures.Running;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.WorkItems;
@@ -6,9 +9,32 @@ using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;
 
-/// <summary>Records with a meeting the work that was ticked on its agenda: each is an ordinary completion of its own case.</summary>
+/// <summary>A ticked line of an agenda whose work stays open, and why.</summary>
+/// <param name="Item">what the line is called</param>
+public sealed record UnrecordedLine(WorkItemKey Work, string Item, Refusal Refusal);
+
+/// <summary>What came of completing a work item, and which lines of its agenda could not be recorded with it.</summary>
+public sealed record Completion(ActResult Result, IReadOnlyList<UnrecordedLine> Unrecorded);
+
+/// <summary>Completes work. A meeting takes the work that was ticked on its agenda into the same commit: each is an ordinary completion of its own case.</summary>
 public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
 {
+    public async Task<Completion> CompleteAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Language language, Idempotency? idempotency = null)
+    {
+        var (lines, unrecorded) = await LinesAsync(viewer, key, request, language);
+        var (result, refusals) = await acts.CompleteWithAsync(viewer, key, request, [.. lines.Select(line => (KeyOf(line.Line), line.Request))], idempotency);
+        if (!result.IsDone) return new(result, []);
+        foreach (var ((line, _), refusal) in lines.Zip(refusals))
+            if (refusal is not null) unrecorded.Add(new(KeyOf(line), line.Item, refusal));
+        return new(result, unrecorded);
+    }
+
+    /// <summary>Completes with what the draft holds: a confirmation page posts nothing but the draft's version.</summary>
+    public async Task<Completion> CompleteDraftAsync(Viewer viewer, WorkItemKey key, int draftVersion, Language language) =>
+        await acts.DraftedAsync(viewer, key, draftVersion) is { } request
+            ? await CompleteAsync(viewer, key, request, language)
+            : new(ActResult.No(Refusal.StaleVersion), []);
+
     /// <summary>Why ticked lines could not be recorded, by the path of their row.</summary>
     public async Task<IReadOnlyList<(string Path, Text Sentence)>> WrongAsync(Viewer viewer, WorkItemView meeting, JsonElement data, Language language)
     {
@@ -17,17 +43,6 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
             if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open && await acts.CheckAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note)) is { } refusal)
                 wrong.AddRange(refusal.Errors.Count == 0 ? [(PathOf(row), refusal.Sentence)] : refusal.Errors.SelectMany(error => error.Value).Distinct().Select(sentence => (PathOf(row), sentence)));
         return wrong;
-    }
-
-    /// <summary>Once the meeting is recorded. What somebody else has done meanwhile, or what is refused now, stays as it is in its own case.</summary>
-    /// <param name="meeting">as it was before</param>
-    /// <returns>how many were recorded</returns>
-    public async Task<int> CompleteAsync(Viewer viewer, WorkItemView meeting, JsonElement data, Language language)
-    {
-        var done = 0;
-        foreach (var (_, line, note) in Ticked(meeting, data))
-            if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open && (await acts.CompleteAsync(viewer, KeyOf(line), AgendaLines.Completion(open, data, note))).IsDone) done++;
-        return done;
     }
 
     /// <summary>Work with a page of its own starts there with what the meeting says; what somebody has typed already is left alone.</summary>
@@ -51,4 +66,21 @@ public sealed class AgendaCommands(WorkItemQueries work, WorkItemCommands acts)
     private static string PathOf(int row) => $"{MeetingFields.Lines}[{row}].{MeetingFields.Note}";
 
     private static WorkItemKey KeyOf(AgendaLineView line) => WorkItemKey.TryParse(line.Id, out var key) ? key : throw new InvalidOperationException($"{line.Id} is no work item.");
+
+    /// <summary>The ticked lines with what completes each, and those that are no longer the viewer's to do.</summary>
+    private async Task<(List<(AgendaLineView Line, CompleteRequest Request)> Lines, List<UnrecordedLine> Unrecorded)> LinesAsync(
+        Viewer viewer, WorkItemKey key, CompleteRequest request, Language language)
+    {
+        var lines = new List<(AgendaLineView, CompleteRequest)>();
+        var unrecorded = new List<UnrecordedLine>();
+        // only a meeting has lines, and one that was held has no outcome to choose
+        if (request.Data is not { ValueKind: JsonValueKind.Object } data || !data.TryGetProperty(MeetingFields.Lines, out _)) return (lines, unrecorded);
+        if (!string.IsNullOrWhiteSpace(request.Outcome) || await work.WorkItemAsync(viewer, key, language) is not { } meeting) return (lines, unrecorded);
+        foreach (var (_, line, note) in Ticked(meeting, data).DistinctBy(ticked => ticked.Line.Id))
+        {
+            if (await work.WorkItemAsync(viewer, KeyOf(line), language) is { Mine: true } open) lines.Add((line, AgendaLines.Completion(open, data, note)));
+            else unrecorded.Add(new(KeyOf(line), line.Item, Refusal.NotYours));
+        }
+        return (lines, unrecorded);
+    }
 }

@@ -36,6 +36,35 @@ public sealed class WorkItemCommands(CaseRunner runner, CaseDryRun looks, CaseSt
     public Task<ActResult> CompleteAsync(Viewer viewer, WorkItemKey key, CompleteRequest request, Idempotency? idempotency = null) =>
         Wrong(request) is { } wrong ? Task.FromResult(ActResult.No(wrong)) : DoAsync(viewer, key, by => Command(key, request, by), idempotency);
 
+    /// <summary>Completes a work item and others with it, in one commit. When the first is refused, nothing is done.</summary>
+    /// <returns>what came of the first, and why each of the others was refused; null where it was completed</returns>
+    internal async Task<(ActResult Result, IReadOnlyList<Refusal?> Refusals)> CompleteWithAsync(
+        Viewer viewer, WorkItemKey key, CompleteRequest request, IReadOnlyList<(WorkItemKey Key, CompleteRequest Request)> others, Idempotency? idempotency)
+    {
+        if (others.Count == 0 || Wrong(request) is not null || await cases.WorkItemAsync(viewer.ForReads(), key.Case, key.Item) is not { } first)
+            return (await CompleteAsync(viewer, key, request, idempotency), []);
+
+        var context = views.Context(viewer, Language.Vietnamese);
+        var refusals = new Refusal?[others.Count];
+        var companions = new List<(int Index, CaseId Case, Command Command)>();
+        foreach (var (index, other) in others.Index())
+        {
+            if (await cases.WorkItemAsync(viewer.ForReads(), other.Key.Case, other.Key.Item) is not { } open)
+            {
+                refusals[index] = Refusal.AlreadyDone;
+                continue;
+            }
+            var completion = Command(other.Key, other.Request, Actor(viewer, open.State, open.Item, context));
+            refusals[index] = (await quota.RefusalsOfAsync([(open.State, completion)], context))[0];
+            if (refusals[index] is null) companions.Add((index, other.Key.Case, completion));
+        }
+
+        var command = Command(key, request, Actor(viewer, first.State, first.Item, context));
+        var (result, results) = await runner.HandleWithAsync(key.Case, command, [.. companions.Select(companion => (companion.Case, companion.Command))], idempotency);
+        foreach (var (companion, answer) in companions.Zip(results)) refusals[companion.Index] = CaseCommands.Result(answer).Refusal;
+        return (CaseCommands.Result(result), refusals);
+    }
+
     /// <summary>Why completing would be refused now; null when it would be accepted. Nothing is done: the check-answers page comes only when the answers are right.</summary>
     public async Task<Refusal?> CheckAsync(Viewer viewer, WorkItemKey key, CompleteRequest request) => (await TryAsync(viewer, key, request)).Refusal;
 
@@ -72,15 +101,10 @@ public sealed class WorkItemCommands(CaseRunner runner, CaseDryRun looks, CaseSt
         return request.Data is { ValueKind: not (JsonValueKind.Object or JsonValueKind.Null or JsonValueKind.Undefined) } ? Refusals.BadRequest : null;
     }
 
-    /// <summary>Completes with what the draft holds: a confirmation page posts nothing but the draft's version.</summary>
-    public async Task<ActResult> CompleteDraftAsync(Viewer viewer, WorkItemKey key, int draftVersion)
-    {
-        if (await drafts.FindAsync(key.Case, key.Item, viewer.Person) is not { } stored || stored.Version != draftVersion) return ActResult.No(Refusal.StaleVersion);
-        return await CompleteAsync(viewer, key, Request(stored));
-    }
-
     /// <summary>What completing with the saved draft would ask for; null when nothing is saved.</summary>
-    public async Task<CompleteRequest?> DraftedAsync(Viewer viewer, WorkItemKey key) => await drafts.FindAsync(key.Case, key.Item, viewer.Person) is { } stored ? Request(stored) : null;
+    /// <param name="version">null also when another version of the draft is saved</param>
+    public async Task<CompleteRequest?> DraftedAsync(Viewer viewer, WorkItemKey key, int? version = null) =>
+        await drafts.FindAsync(key.Case, key.Item, viewer.Person) is { } stored && (version is null || stored.Version == version) ? Request(stored) : null;
 
     private static CompleteRequest Request(Draft stored)
     {

@@ -40,7 +40,21 @@ internal static class WorkItemEndpoints
     }
 
     public sealed record ConfirmView(string WorkItem, IReadOnlyList<AssigneeView> Assignees);
-    public sealed record CompleteAnswer(string? Outcome, string? Explanation, CaseView Case, ConfirmView? Confirm);
+    public sealed record CompleteAnswer(string? Outcome, string? Explanation, CaseView Case, ConfirmView? Confirm)
+    {
+        /// <summary>Of a meeting: the ticked lines of its agenda whose work stays open.</summary>
+        public IReadOnlyList<UnrecordedLineView> Unrecorded { get; init; } = [];
+    }
+
+    public sealed record UnrecordedLineView(string WorkItem, string Item, string Code, string Reason)
+    {
+        public static UnrecordedLineView Of(UnrecordedLine line, Language language)
+        {
+            var refusal = line.Refusal;
+            var sentences = refusal.Errors.IsEmpty ? [refusal.Sentence] : refusal.Errors.SelectMany(error => error.Value).Distinct();
+            return new(line.Work.ToString(), line.Item, refusal.Code, string.Join(' ', sentences.Select(sentence => sentence.In(language))));
+        }
+    }
     public sealed record DraftAnswer(int Version, DateTimeOffset SavedAt);
 
     public static void MapWorkItems(this IEndpointRouteBuilder routes)
@@ -76,18 +90,18 @@ internal static class WorkItemEndpoints
     private static async Task<Results<Ok<WorkItemView>, ProblemHttpResult>> One(string id, Asking asking, WorkItemQueries reads, HttpContext http) =>
         WorkItemKey.TryParse(id, out var key) && await reads.WorkItemAsync(asking.Viewer, key, asking.Language) is { } found ? TypedResults.Ok(found) : Problems.Of(Refusals.NotFound, http);
 
-    private static async Task<Results<Ok<CompleteAnswer>, ProblemHttpResult>> Complete(string id, CompleteRequest request, Asking asking, WorkItemCommands acts, WorkItemQueries work, AgendaCommands agenda, CaseQueries reads, HttpContext http)
+    private static async Task<Results<Ok<CompleteAnswer>, ProblemHttpResult>> Complete(string id, CompleteRequest request, Asking asking, AgendaCommands agenda, CaseQueries reads, HttpContext http)
     {
         if (!WorkItemKey.TryParse(id, out var key)) return Problems.Of(Refusals.NotFound, http);
-        // only a meeting has lines that are work of other cases
-        var meeting = request is { Data: { ValueKind: JsonValueKind.Object } data } && data.TryGetProperty(MeetingFields.Lines, out _) ? await work.WorkItemAsync(asking.Viewer, key, asking.Language) : null;
-        var result = await acts.CompleteAsync(asking.Viewer, key, request, http.IdempotencyOf(asking.Viewer));
+        var (result, unrecorded) = await agenda.CompleteAsync(asking.Viewer, key, request, asking.Language, http.IdempotencyOf(asking.Viewer));
         if (result.Refusal is { } refusal) return Problems.Of(refusal, http);
-        if (meeting is { Lines.Count: > 0 } && string.IsNullOrWhiteSpace(request.Outcome)) await agenda.CompleteAsync(asking.Viewer, meeting, request.Data!.Value, asking.Language);
         if (await reads.CaseAsync(asking.Viewer, key.Case, asking.Language) is not { } after) return Problems.Of(Refusals.NotFound, http);
         var confirm = result.Answer?.ConfirmWorkItem is { } item && after.OpenWorkItems.FirstOrDefault(open => open.Id == new WorkItemKey(key.Case, item).ToString()) is { } waiting
             ? new ConfirmView(waiting.Id, waiting.Assignees) : null;
-        return TypedResults.Ok(new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(asking.Language), after, confirm));
+        return TypedResults.Ok(new CompleteAnswer(result.Answer?.Outcome, result.Answer?.Explanation?.In(asking.Language), after, confirm)
+        {
+            Unrecorded = [.. unrecorded.Select(line => UnrecordedLineView.Of(line, asking.Language))],
+        });
     }
 
     private static async Task<Results<Ok<DraftAnswer>, ProblemHttpResult>> SaveDraft(string id, DraftRequest request, Asking asking, WorkItemCommands acts, HttpContext http)

@@ -75,7 +75,7 @@ public abstract class StepPageBase : PortalPage
             case ["send"]:
                 if (await WrongAsync(typed.Completion, typed.Dossier) is not null) await SaveAsync(typed, $"{Here}?checked=send#{ErrorSummary.Id}");
                 else if (NeedsCheck(typed.Outcome) || (await Acts.EndsAsync(Viewer, Key, typed.Completion, Language)).Count > 0) await KeepAsync(typed, Here + "/check?draft={draft}");
-                else await AnswerAsync(await Acts.CompleteAsync(Viewer, Key, typed.Completion), typed, null);
+                else await CompleteAsync(typed);
                 return;
             case ["preview"]:
                 if (await WrongAsync(typed.Completion, typed.Dossier) is not null) await SaveAsync(typed, $"{Here}?checked=preview#{ErrorSummary.Id}");
@@ -157,14 +157,23 @@ public abstract class StepPageBase : PortalPage
         else Go(next.Replace("{draft}", $"{saving.Saved!.Version}", StringComparison.Ordinal));
     }
 
-    /// <summary>Where an accepted act leads: to the next work of the same case if it is the viewer's, else to the case.</summary>
-    private async Task AnswerAsync(ActResult result, PostedStep typed, string? next)
+    private async Task CompleteAsync(PostedStep typed)
     {
-        if (result.Refusal is { } refusal) await RefuseAsync(typed, FormErrors.Of(refusal, Language));
-        else Go(next ?? After(result));
+        var completion = await Agenda.CompleteAsync(Viewer, Key, typed.Completion, Language);
+        await AnswerAsync(completion.Result, typed, After(completion));
     }
 
-    private protected string After(ActResult result) => $"/cases/{View!.Case.Id}?done={(result.Answer is { Outcome: null, ConfirmWorkItem: not null } ? "confirm" : "completed")}";
+    private async Task AnswerAsync(ActResult result, PostedStep typed, string next)
+    {
+        if (result.Refusal is { } refusal) await RefuseAsync(typed, FormErrors.Of(refusal, Language));
+        else Go(next);
+    }
+
+    /// <summary>The page of the case. It says what was done, and names the lines of an agenda that were not recorded.</summary>
+    private protected string After(Completion completion) => Addresses.With(
+        $"/cases/{View!.Case.Id}",
+        ("done", completion.Result.Answer is { Outcome: null, ConfirmWorkItem: not null } ? "confirm" : "completed"),
+        ("unrecorded", PickedItems.Write(completion.Unrecorded.Select(line => line.Work))));
 
     /// <summary>What cannot be kept as a draft goes back to who typed it.</summary>
     private async Task RefuseAsync(PostedStep typed, FormErrors errors)

@@ -1,0 +1,76 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using System.Text.Json;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Campaigns;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Rules;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Running;
+
+namespace Procedures.Api.Storage.Running;
+
+/// <summary>One act that completes work in several cases: a meeting with the lines of its agenda.</summary>
+public sealed partial class CaseRunner
+{
+    /// <summary>
+    /// Gives a command to a case and then one to each companion, all in one transaction. Each finds what those before it have written.
+    /// Nothing is written when the first is refused. A companion that is refused leaves the others alone.
+    /// </summary>
+    /// <returns>what came of the first command, and of each companion; of these nothing where the first wrote nothing</returns>
+    public async Task<(RunResult Result, IReadOnlyList<RunResult> Companions)> HandleWithAsync(
+        CaseId @case, Command command, IReadOnlyList<(CaseId Case, Command Command)> companions, Idempotency? idempotency = null, CancellationToken cancel = default)
+    {
+        if (companions.Count == 0) return (await HandleAsync(@case, command, idempotency, cancel), []);
+        var attempt = new Attempt(command) { Alone = true };
+        var results = new List<RunResult>();
+        var result = await PersistAsync(
+            () => database.RunAsync(transaction => OnceAsync(transaction, attempt.Lost, idempotency, () => StepsAsync(transaction)), alone: true, cancel),
+            cancel,
+            lost: () =>
+            {
+                attempt.Forget();
+                results.Clear();
+            });
+        if (TreeChanged is { } follow) await follow();
+        await ToldAsync([result, .. results], cancel);
+        return (result, results);
+
+        async Task<RunResult> StepsAsync(ITransaction transaction)
+        {
+            var shared = new SharedTransaction(transaction);
+            var first = await StepAsync(shared, @case, attempt, idempotency);
+            // it was refused, or an earlier try has committed all of it
+            if (!shared.HasRows) return first;
+            results.Clear();
+            var current = attempt.LeftBehind;
+            foreach (var companion in companions)
+            {
+                var next = new Attempt(companion.Command) { Alone = true, ReferenceData = current };
+                results.Add(await StepAsync(shared, companion.Case, next, null));
+                current = next.LeftBehind ?? current;
+            }
+            await transaction.CommitAsync([]);
+            return first;
+        }
+    }
+
+    /// <summary>A step's commit only writes its rows here. They stand or fall with the commit of the transaction around it.</summary>
+    private sealed class SharedTransaction(ITransaction transaction) : ITransaction
+    {
+        public bool HasRows { get; private set; }
+
+        public Task ReadAsync(params Query[] queries) => transaction.ReadAsync(queries);
+
+        public Task<int> TakeNumbersAsync(string prefix, int year, int count) => transaction.TakeNumbersAsync(prefix, year, count);
+
+        public Task<int[]> WriteAsync(IReadOnlyList<Call> calls) => transaction.WriteAsync(calls);
+
+        public Task CommitAsync(IEnumerable<Call> calls)
+        {
+            HasRows = true;
+            return transaction.WriteAsync([.. calls]);
+        }
+    }
+}
