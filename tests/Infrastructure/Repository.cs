@@ -43,6 +43,15 @@ public static class Repository
             if (File.Exists(Path.Combine(folder.FullName, "Procedures.sln"))) return folder.FullName;
         throw new InvalidOperationException("The tests run inside the repository.");
     }
+
+    /// <summary>The files of a folder of the repository and of all below it, without what builds and packages put there.</summary>
+    public static IEnumerable<string> SourceFiles(string folder, string pattern)
+    {
+        string[] generated = ["bin", "obj", "node_modules", "designer-app"];
+        var path = Path.Combine(Root, folder);
+        var below = Directory.EnumerateDirectories(path).Where(child => !generated.Contains(Path.GetFileName(child)));
+        return Directory.EnumerateFiles(path, pattern).Concat(below.SelectMany(child => SourceFiles(child, pattern)));
+    }
 }
 
 /// <summary>A new folder that goes away with its owner.</summary>

@@ -10,6 +10,7 @@ export interface Vocabulary {
   readonly classes: readonly Option[];
   /** What the competence table says who decides on. */
   readonly matters: readonly Option[];
+  readonly feeds: readonly Option[];
   /** Procedures of which a step may open cases. */
   readonly published?: readonly Option[];
   readonly rules: readonly Rule[];

@@ -11,6 +11,7 @@ import { matterOf, procedureOf, withProcedure } from '../model/workflow';
 import { conditionWords, deadlineWords, formPaths, termWords, whoWords } from '../words/describe';
 import { t, words } from '../words/say';
 import { ConditionField } from './ConditionEditor';
+import { FeedEditor } from './FeedEditor';
 import { AreaField, CheckField, Field, ManyField, SelectField, TextField, TextObject, TextPair } from './fields';
 import { FormEditor } from './FormEditor';
 import type { Edits } from './frame';
@@ -62,6 +63,7 @@ export function ProcedureInspector() {
       <SelectField label={t('Mức bảo mật', 'Class')} edits={at(own, 'class')} options={vocabulary.classes} />
       <SelectField label={t('Việc theo bảng thẩm quyền', 'Matter of the competence table')} help={t('Bảng thẩm quyền cho biết cấp nào đề nghị, cấp nào quyết định việc này.', 'The competence table says who proposes and who decides in this matter.')} edits={{ ...at(own, 'matter'), value: vocabulary.matters.some((matter) => matter.id === matterOf(workflow)) ? matterOf(workflow) : procedure['matter'] }}
         options={vocabulary.matters} empty={t('Không theo bảng thẩm quyền', 'Not by the competence table')} />
+      <FeedEditor edits={at(own, 'feeds')} />
       <Section title={t('Ai bắt đầu', 'Who starts it')} summary={whoWords(starting.value?.['who'], vocabulary)} path="start">
         <WhoEditor edits={at(starting, 'who')} name={t('Ai bắt đầu', 'Who starts it')} />
         <CheckField label={t('Một đối tượng có thể có nhiều hồ sơ cùng lúc', 'Several cases about one subject may be open at once')} edits={{ value: starting.value?.['single'] === false, path: 'start.single', change: (next) => at(starting, 'single').change(next === true ? false : undefined) }} />

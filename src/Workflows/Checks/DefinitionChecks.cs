@@ -11,7 +11,7 @@ public static class DefinitionChecks
         new Unreadable(), new ScriptExpression(), new UnknownKind(), new DuplicateIds(), new IdsInForm(), new UnknownTarget(), new UnconnectedOutcome(), new UnreachableStep(), new NoWayToAnEnd(),
         new LoopWithoutPeople(), new LoopWithoutExit(), new JoinOfDyingBranch(), new BranchEndsAndReturns(), new Soundness(), new StepWithoutWho(), new UnknownRoleOrPlace(), new PostNobodyHolds(),
         new BodyNotCompetent(), new PaperNotAllowed(), new UnknownRule(), new AssumedRule(), new DeadlineMissing(), new DeadlineShorterThanReminder(), new SpanTooShort(), new TypedStatutoryDeadline(), new ClosesBeforeOpening(), new UnknownPath(),
-        new EndlessTerm(),
+        new EndlessTerm(), new UnknownFeed(),
         new UnknownPaper(), new UnknownTemplate(), new UnfitGrades(), new UnknownSheetField(), new OtherSheetHeader(), new AgendaWithoutWork(), new FieldNeverFilled(), new UsedBeforeFilled(), new EmptyOnSomeWay(), new ComparedWithWords(), new EmptyMail(), new SecretInMail(), new SameName(), new WithoutCircle(), new LeavesCircle(), new OpenedProcedure(), new NotAPerson(), new MissingEnglish(),
     ];
 

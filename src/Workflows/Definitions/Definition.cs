@@ -28,6 +28,8 @@ public sealed record Definition
     public bool HasCircle => Circle is not null && Class.IsNeedToKnow();
     /// <summary>What the competence table is asked for: the <see cref="Organisations.Matter"/> that this procedure settles. A drawing that names none is asked by its own id.</summary>
     public required string Matter { get; init; }
+    /// <summary>The figure that its cases feed; null: it names none.</summary>
+    public Figures.FigureFeed? Feeds { get; init; }
     public required StartRule Start { get; init; }
     /// <summary>Path to the field whose words name a case in lists, mails and papers; null: the subject's name does.</summary>
     public string? Title { get; init; }

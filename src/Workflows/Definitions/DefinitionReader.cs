@@ -38,6 +38,7 @@ internal sealed class DefinitionReader(Source source)
             Passing = PassingClass.Read(Procedure["class"]),
             Circle = Circle.Read(Procedure["circle"]),
             Matter = Procedure["matter"].Text ?? source["definitionId"].Text ?? "",
+            Feeds = Figures.FigureFeed.Read(Procedure["feeds"]),
             Start = ReadStart(Procedure["start"]),
             Title = Procedure["title"].Text is { Length: > 0 } title ? title : null,
             Terms = ReadTerms(Procedure["terms"]),

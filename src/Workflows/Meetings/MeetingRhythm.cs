@@ -29,7 +29,7 @@ public sealed record CellRhythm(OrganisationId Cell, ImmutableSortedDictionary<s
 public sealed record MeetingRhythm(ImmutableArray<CellRhythm> Cells, ImmutableArray<string> Periods)
 {
     public static MeetingRhythm Of(IEnumerable<PeriodMeeting> meetings, IEnumerable<string> periods) => new(
-        [.. meetings.GroupBy(meeting => meeting.Cell).OrderBy(cell => cell.Key).Select(cell => new CellRhythm(cell.Key, cell.DistinctBy(meeting => meeting.Period).ToImmutableSortedDictionary(meeting => meeting.Period, meeting => meeting, StringComparer.Ordinal)))],
+        [.. meetings.GroupBy(meeting => meeting.Cell).OrderBy(cell => cell.Key).Select(cell => new CellRhythm(cell.Key, cell.OrderByDescending(meeting => meeting.IsHeld).DistinctBy(meeting => meeting.Period).ToImmutableSortedDictionary(meeting => meeting.Period, meeting => meeting, StringComparer.Ordinal)))],
         [.. periods.Order(StringComparer.Ordinal)]);
 
     /// <summary>Cells that owed a meeting in every period; of none while no period is over.</summary>

@@ -53,6 +53,7 @@ public static class DefinitionChanges
             if (before.Passing != after.Passing) Say(null, "Hồ sơ hạn chế đến bước nào thay đổi.", "Until which step the cases are need-to-know changed.");
             if (!Same(Procedure(beforeFile)["circle"], Procedure(afterFile)["circle"])) Say(null, "Người được biết hồ sơ thay đổi.", "Who may know the cases changed.");
             if (before.Matter != after.Matter) Say(null, "Việc theo bảng thẩm quyền thay đổi: cấp đề nghị và cấp quyết định có thể khác trước.", "The matter of the competence table changed: others may propose and decide.");
+            if (before.Feeds != after.Feeds) Say(null, "Số liệu mà hồ sơ được tính vào thay đổi.", "The figure that the cases feed changed.");
             if (before.Start.Single != after.Start.Single)
                 Say(null, after.Start.Single ? "Một đối tượng nay chỉ có một hồ sơ đang mở." : "Một đối tượng nay có thể có nhiều hồ sơ cùng lúc.", after.Start.Single ? "A subject may now have one open case only." : "A subject may now have several open cases.");
             if (!Same(Without(Procedure(beforeFile)["start"], "single"), Without(Procedure(afterFile)["start"], "single"))) Say(null, $"Người được mở hồ sơ: {People(after.Start.Who, english: false)} thay vì {People(before.Start.Who, english: false)}.".Replace("  ", " ", StringComparison.Ordinal), $"Who may open a case: {People(after.Start.Who, english: true)} instead of {People(before.Start.Who, english: true)}.");

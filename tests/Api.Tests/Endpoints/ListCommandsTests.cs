@@ -118,8 +118,8 @@ public sealed class AgendaCommandsTests(ACountedHost host) : IClassFixture<ACoun
     [Fact]
     public async Task A_meeting_with_much_on_its_agenda()
     {
-        var meeting = (await host.Host.Get<CaseStore>().ListAsync(ReadScope.Clock, new CaseFilter("cell-meeting", DemoProvince.MainCell, CaseStatus.Running))).Items[0].Id;
-        var item = (await host.Host.Get<CaseStore>().FindAsync(ReadScope.Clock, meeting))!.State.WorkItems.Keys.First();
+        var meeting = (await host.Host.Get<CaseStore>().ListAsync(ReadScope.ForSystem, new CaseFilter("cell-meeting", DemoProvince.MainCell, CaseStatus.Running))).Items[0].Id;
+        var item = (await host.Host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, meeting))!.State.WorkItems.Keys.First();
         Task<(WorkItemView? Page, int Commands)> ReadAsync() => host.Counted.OfAsync(() => host.Host.Get<WorkItemQueries>().WorkItemAsync(host.Secretary, new WorkItemKey(meeting, item), Language.Vietnamese));
         await host.OpenAsync(1);
         var few = await ReadAsync();

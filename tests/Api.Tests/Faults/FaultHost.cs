@@ -63,7 +63,7 @@ internal sealed class FaultHost : IAsyncDisposable
     }
 
     /// <summary>The number of the case's last entry; 0 when there is no such case.</summary>
-    public async Task<int> VersionAsync(string @case) => (await Get<CaseStore>().FindAsync(ReadScope.Clock, new CaseId(Guid.Parse(@case))))?.State.Version ?? 0;
+    public async Task<int> VersionAsync(string @case) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, new CaseId(Guid.Parse(@case))))?.State.Version ?? 0;
 
     public Task<int> CountAsync(string sql) => CountAsync(Get<IStore>(), sql);
 

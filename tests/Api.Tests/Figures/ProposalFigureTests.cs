@@ -1,3 +1,6 @@
+using Procedures.Api.Storage.Designing;
+using Procedures.Tests;
+using System.Text.Json.Nodes;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Imports;
@@ -26,6 +29,44 @@ public sealed class ProposalFigureTests(Installations installations) : IClassFix
         await year.DoneAsync(await year.OpenAsync("proposal", cell), "handle", "answer");
         await year.OpenAsync("proposal", cell, "passed-on");
         (await CountAsync(office, 2026)).ShouldBe(new(3, 4));
+    }
+
+    [Fact]
+    public async Task A_copy_of_the_procedure_feeds_the_figure_by_its_own_outcomes()
+    {
+        await using var office = await installations.WithOrganisationsAsync();
+        var copy = Shipped("our-proposal", 1).ToJsonString().Replace("\"passed-on\"", "\"accusation\"", StringComparison.Ordinal);
+        await office.Get<DefinitionStore>().ImportAsync(copy, publish: true);
+        var year = new ABusyYear(office);
+
+        await year.OpenAsync("proposal", year.Cells[0]);
+        await year.OpenAsync("our-proposal", year.Cells[0], "answered");
+        await year.OpenAsync("our-proposal", year.Cells[0], "accusation");
+
+        (await CountAsync(office, 2026)).ShouldBe(new(1, 2));
+    }
+
+    [Fact]
+    public async Task An_office_that_takes_the_figure_out_of_the_drawing_feeds_it_no_more()
+    {
+        await using var office = await installations.WithOrganisationsAsync();
+        var year = new ABusyYear(office);
+        await year.OpenAsync("proposal", year.Cells[0], "answered");
+        var edited = Shipped("proposal", 100);
+        edited["customProperties"]!["procedure"]!.AsObject().Remove("feeds");
+
+        await office.Get<DefinitionStore>().ImportAsync(edited.ToJsonString(), publish: true);
+
+        (await CountAsync(office, 2026)).IsKnown.ShouldBeFalse();
+    }
+
+    private static JsonNode Shipped(string procedure, int version)
+    {
+        var drawing = JsonNode.Parse(File.ReadAllText(Path.Combine(Repository.Root, "workflows", "proposal", "workflow.json")))!;
+        drawing["definitionId"] = procedure;
+        drawing["id"] = $"{procedure}-{version}";
+        drawing["version"] = version;
+        return drawing;
     }
 
     private static async Task<FigureNumber> CountAsync(Installation office, int year) =>

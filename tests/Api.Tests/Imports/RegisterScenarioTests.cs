@@ -26,7 +26,7 @@ public sealed class RegisterScenarioTests(Installations installations) : IClassF
         await office.Get<FirstDayStore>().SetAsync("recognition", first);
         await office.MoveToAsync(first);
         (await office.Get<DailyOpenings>().RunDueAsync(office.Get<CaseClock>().Now)).ShouldBe(1);
-        (await office.Get<CaseStore>().ListAsync(ReadScope.Clock, new CaseFilter(Size: 10))).Items.ShouldHaveSingleItem().SubjectName.ShouldBe("Lê Thị Mẫu 0014");
+        (await office.Get<CaseStore>().ListAsync(ReadScope.ForSystem, new CaseFilter(Size: 10))).Items.ShouldHaveSingleItem().SubjectName.ShouldBe("Lê Thị Mẫu 0014");
     }
 
     [Fact]

@@ -137,7 +137,7 @@ public abstract class RegisterRowsTests(StoreUnderTest store)
         (await acts.DoAsync(officer, act)).Refusal.ShouldBeNull();
 
         (await members.CountAsync(from), await members.CountAsync(into)).ShouldBe((0, before + there));
-        (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State.Organisation.ShouldBe(into);
+        (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State.Organisation.ShouldBe(into);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
     }
 }

@@ -88,7 +88,7 @@ public class MailBodyTests
     }
 
     /// <summary>As it stands in the outbox before a morning's mail tells it.</summary>
-    private static async Task<RenderedMail> ReadAsync(TimersHost host, OutboxEnvelope mail) => (await host.Get<OutboxPreview>().FindAsync(ReadScope.Clock, mail.Id, Language.Vietnamese)).ShouldNotBeNull();
+    private static async Task<RenderedMail> ReadAsync(TimersHost host, OutboxEnvelope mail) => (await host.Get<OutboxPreview>().FindAsync(ReadScope.ForSystem, mail.Id, Language.Vietnamese)).ShouldNotBeNull();
 
     private static string[] Words(string text) => text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 }

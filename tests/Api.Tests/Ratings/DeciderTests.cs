@@ -39,7 +39,7 @@ public sealed class DeciderTests
         await forms.BringAsync(open.Id, "decision");
         (await host.StateAsync(open.Id)).WorkItems.Values.SelectMany(item => item.Assignees).ShouldNotContain(one => one.Person == officer.Person);
         ((await CaseAsync(officer)).May.Suspend, (await CaseAsync(other)).May.Suspend).ShouldBe((true, false));
-        var then = PaperQueries.AsOf((await host.Get<CaseStore>().FindAsync(ReadScope.Clock, open.Id))!.Entries, int.MaxValue);
+        var then = PaperQueries.AsOf((await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, open.Id))!.Entries, int.MaxValue);
         (await host.Get<CaseDryRun>().CompetenceOfPaperAsync(then, host.Clock.Today)).ShouldNotBeNull().Decider.ShouldBe(managedAbove ? DemoProvince.Province : DemoProvince.Commune);
 
         Viewer As(Actor one) => Viewer.Of("", one.Person!.Value, "", "", host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today);

@@ -30,7 +30,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
         @case.Status.ShouldBe(CaseStatus.Finished);
         @case.Outcome.ShouldBe("granted");
-        var found = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!;
+        var found = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
         CaseJson.Write(CaseEntry.Fold(found.Entries)).ShouldBe(CaseJson.Write(found.State));
         CaseJson.Write(found.State).ShouldBe(CaseJson.Write(@case));
         var report = await store.Get<Verification>().RunAsync();
@@ -79,7 +79,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
 
             results.ShouldAllBe(result => result is RunResult.Done);
             results.Select(result => Done(result).Entry).Order().ShouldBe([3, 4, 5]);
-            (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+            (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
         }
     }
 
@@ -250,7 +250,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var first = int.Parse(before.Number.Split('/')[1]);
         results.OfType<RunResult.Done>().Select(done => int.Parse(done.Case.Number.Split('/')[1])).ShouldBe([first + 1, first + 2, first + 3]);
         int.Parse((await store.OpenAsync()).Number.Split('/')[1]).ShouldBe(first + 4);
-        foreach (var done in results.OfType<RunResult.Done>()) (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, done.Case.Id)).ShouldNotBeNull();
+        foreach (var done in results.OfType<RunResult.Done>()) (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, done.Case.Id)).ShouldNotBeNull();
     }
 
     [Fact]
@@ -322,12 +322,12 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task Who_changes_the_history_behind_our_back_is_found_out()
     {
         var @case = await store.AcceptedAsync();
-        (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+        (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
 
         var rename = new Statement("update case_events set person_name = 'Người khác' where case_id = $1 and number = 2", Column.Case);
         await store.Store.WriteAsync([rename.With(@case.Id)]);
 
-        var report = (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!;
+        var report = (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!;
         report.Whole.ShouldBeFalse();
         report.BrokenAt.ShouldBe(2);
         (await store.Get<Verification>().RunAsync()).Faults.ShouldContain(fault => fault.StartsWith(@case.Id.ToString()));
@@ -383,7 +383,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         (await store.CountAsync($"select count(*) from cases where number = '{@case.Number}' and state is null")).ShouldBe(1);
 
         @case = Done(await store.Runner.HandleAsync(@case.Id, new AddComment("Đã lưu hồ sơ giấy") { By = Secretary })).Case;
-        CaseJson.Write((await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State).ShouldBe(CaseJson.Write(@case));
+        CaseJson.Write((await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State).ShouldBe(CaseJson.Write(@case));
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
 
         var digest = System.Security.Cryptography.SHA256.HashData(CaseJson.WriteUtf8(@case));
@@ -399,9 +399,9 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         var @case = await store.GrantedAsync("03-destroyed");
         await store.Store.WriteAsync([new Statement("update case_events set payload = null where case_id = $1 and number = 2", Column.Case).With(@case.Id)]);
 
-        (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+        (await store.Get<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
         (await store.Get<Verification>().RunAsync()).Faults.ShouldBeEmpty();
-        var left = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State;
+        var left = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State;
         (left.Number, left.Status, left.Outcome, left.ClosedAt).ShouldBe((@case.Number, CaseStatus.Finished, "granted", @case.ClosedAt));
     }
 
@@ -409,7 +409,7 @@ public abstract class CaseStoreTests(StoreUnderTest store)
     public async Task A_database_of_the_first_release_is_read_on()
     {
         var @case = await store.AcceptedAsync();
-        var entries = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.Entries;
+        var entries = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.Entries;
         await using var host = await store.StartEmptyAsync();
         var old = host.GetRequiredService<IStore>();
         await using (var db = old.Open())
@@ -439,10 +439,10 @@ public abstract class CaseStoreTests(StoreUnderTest store)
         await host.PrepareStorageAsync();
         await host.GetRequiredService<DefinitionStore>().ImportAsync(LeaveProcedure.Json, publish: true);
 
-        var found = (await host.GetRequiredService<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!;
+        var found = (await host.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
         CaseJson.Write(found.State).ShouldBe(CaseJson.Write(@case));
         CaseJson.Write(CaseEntry.Fold(found.Entries)).ShouldBe(CaseJson.Write(@case));
-        (await host.GetRequiredService<CaseStore>().VerifyChainAsync(ReadScope.Clock, @case.Id))!.Whole.ShouldBeTrue();
+        (await host.GetRequiredService<CaseStore>().VerifyChainAsync(ReadScope.ForSystem, @case.Id))!.Whole.ShouldBeTrue();
         Done(await host.GetRequiredService<CaseRunner>().HandleAsync(@case.Id, new AddComment("Sau khi nâng cấp") { By = Secretary })).Case.Version.ShouldBe(@case.Version + 1);
     }
 

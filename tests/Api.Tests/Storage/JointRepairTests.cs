@@ -57,7 +57,7 @@ public sealed class JointRepairTests(SqliteUnderTest store) : IClassFixture<Sqli
         (await repairs.DoAsync(secretary, fault.Mark)).ShouldBe(Refusal.NotAllowed);
         (await repairs.DoAsync(administrator, fault.Mark)).ShouldBeNull();
 
-        var repaired = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!;
+        var repaired = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!;
         repaired.State.WorkItems.Values.ShouldHaveSingleItem().Step.ShouldBe("note");
         repaired.Entries[^1].Person.ShouldBe(Secretary.Person);
         (await store.Get<CaseStore>().FindAsync(administrator.ForReads(), @case.Id)).ShouldBeNull("the administrator still does not know which case it was");

@@ -73,7 +73,7 @@ public abstract class SharedMeetingTests(StoreUnderTest store) : IAsyncLifetime
         {
             meetingDate = "2026-01-05", place = "Phòng họp số 1", chair = Body[0].Person.Value, minutesTaker = Body[1].Person.Value, form = "member-card", present = 12, @for = 12, against = 0, noOpinion = 0, secondPerson = Deputy.Person!.Value,
         });
-        var waiting = (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, first.Id))!.State;
+        var waiting = (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, first.Id))!.State;
         Done(await store.Runner.HandleAsync(first.Id, Completing(waiting, "vote", "confirm", Deputy)));
         var second = await OpenAsync(MeetingProcedure.Open);
 

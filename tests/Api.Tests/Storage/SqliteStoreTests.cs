@@ -34,7 +34,7 @@ public sealed class SqliteStoreTests(SqliteUnderTest store) : IClassFixture<Sqli
         (await held).ShouldBeTrue();
         results.ShouldAllBe(result => result is RunResult.Done);
         (Sqlite.Commits - before).ShouldBeLessThan(results.Length);
-        foreach (var @case in cases) (await store.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.State.Version.ShouldBe(6);
+        foreach (var @case in cases) (await store.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.State.Version.ShouldBe(6);
     }
 
     [Fact]

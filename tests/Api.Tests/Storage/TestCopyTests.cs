@@ -79,7 +79,7 @@ public sealed class TestCopyTests : IAsyncLifetime
         }).Build()).BuildServiceProvider();
         await tried.PrepareStorageAsync();
         (await tried.GetRequiredService<Verification>().RunAsync()).ShouldSatisfyAllConditions(report => report.Faults.ShouldBeEmpty(), report => report.Cases.ShouldBe(1));
-        (await tried.GetRequiredService<CaseStore>().FindAsync(ReadScope.Clock, secret.Id)).ShouldBeNull();
+        (await tried.GetRequiredService<CaseStore>().FindAsync(ReadScope.ForSystem, secret.Id)).ShouldBeNull();
     }
 
     [Fact]

@@ -32,7 +32,7 @@ public abstract class CalendarChangeTests
     private static async Task<DateOnly> DueAsync(TimersHost host, CaseState @case) => (await host.StateAsync(@case.Id)).Deadlines.Values.Single(one => one.Of == "ceremony").Due;
 
     private protected static async Task<int> RecountedAsync(TimersHost host, CaseState @case) =>
-        (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Count(changed => changed.Change == "recounted");
+        (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Count(changed => changed.Change == "recounted");
 
     private static CalendarRequest Off(int? organisation, string day) => new(organisation, day, "off", "Nghỉ bão", "Storm", "Công văn", "UBND xã Mẫu 01", "12/UBND", "2026-01-05", "confirmed", "Bão số 1");
 
@@ -54,7 +54,7 @@ public abstract class CalendarChangeTests
         await recounts.RunAsync();
         (await DueAsync(host, @case)).ShouldBe(Moved);
         (await DueAsync(host, later)).ShouldBe(Moved);
-        (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Last().Reason.ShouldBe("Lịch làm việc: bỏ dòng ngày 10/01/2026");
+        (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, @case.Id))!.Entries.SelectMany(entry => entry.Events).OfType<DeadlineChanged>().Last().Reason.ShouldBe("Lịch làm việc: bỏ dòng ngày 10/01/2026");
         var done = (await acts.ChangeAsync(change!.Id, Language.Vietnamese))!;
         (done.Done, done.Total, done.Recounted).ShouldBe((true, 1, 1));
         (await recounts.RunAsync()).ShouldBe(0);

@@ -201,7 +201,7 @@ public abstract class ReroutingTests
         (await host.Get<InboxStore>().ReadAsync(ReadScope.Of(person, host.Get<ReferenceDataCache>().Current.Directory, host.Clock.Today), InboxBox.Mine)).Items.Length;
 
     private static async Task<WorkItemAssigned[]> ReroutedAsync(TimersHost host, CaseId id) =>
-        [.. (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, id))!.Entries.SelectMany(entry => entry.Events).OfType<WorkItemAssigned>().Where(one => one.Act == "rerouted")];
+        [.. (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.Entries.SelectMany(entry => entry.Events).OfType<WorkItemAssigned>().Where(one => one.Act == "rerouted")];
 
     private static async Task WholeAsync(TimersHost host)
     {

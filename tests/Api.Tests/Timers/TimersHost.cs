@@ -114,7 +114,7 @@ internal sealed class TimersHost : IAsyncDisposable
 
     public Task<ClockRun> MoveToAsync(string to) => Get<IClockAdvance>().MoveToAsync(CaseClock.Parse(to)!.Value);
 
-    public async Task<CaseState> StateAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.Clock, id))!.State;
+    public async Task<CaseState> StateAsync(CaseId id) => (await Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.State;
 
     public async Task<ImmutableArray<CaseListRow>> CasesAsync(string procedure)
     {
@@ -122,7 +122,7 @@ internal sealed class TimersHost : IAsyncDisposable
         string? cursor = null;
         do
         {
-            var page = await Get<CaseStore>().ListAsync(ReadScope.Clock, new CaseFilter(procedure, Cursor: cursor));
+            var page = await Get<CaseStore>().ListAsync(ReadScope.ForSystem, new CaseFilter(procedure, Cursor: cursor));
             rows.AddRange(page.Items);
             cursor = page.Next;
         }
@@ -131,7 +131,7 @@ internal sealed class TimersHost : IAsyncDisposable
     }
 
     /// <summary>The envelopes in the order in which they were written.</summary>
-    public async Task<ImmutableArray<OutboxEnvelope>> EnvelopesAsync() => [.. (await Get<Outbox>().ListAsync(ReadScope.Clock, size: 100)).Items.Reverse()];
+    public async Task<ImmutableArray<OutboxEnvelope>> EnvelopesAsync() => [.. (await Get<Outbox>().ListAsync(ReadScope.ForSystem, size: 100)).Items.Reverse()];
 
     /// <summary>Puts notices into the outbox as steps do.</summary>
     public async Task QueueAsync(CaseState about, int count)

@@ -107,7 +107,7 @@ internal static class RatingBenchmark
 
     private static async Task CompleteAsync(Host host, CaseId id, string? outcome, string role, object data)
     {
-        var item = (await host.Get<CaseStore>().FindAsync(ReadScope.Clock, id))!.State.WorkItems.Values.Single();
+        var item = (await host.Get<CaseStore>().FindAsync(ReadScope.ForSystem, id))!.State.WorkItems.Values.Single();
         if (await host.Runner.HandleAsync(id, new CompleteWorkItem(item.Id, null, outcome, JsonSerializer.SerializeToElement(data), ImmutableSortedDictionary<string, DossierTick>.Empty, null, null) { By = As(role, host) }) is RunResult.Refused refused)
             throw new InvalidOperationException($"{item.Step}: {refused.Refusal}");
     }

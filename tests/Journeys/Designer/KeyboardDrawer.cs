@@ -25,6 +25,7 @@ internal sealed class KeyboardDrawer(KeyboardHand hand, Blueprint blueprint)
         await SelectAsync("Hồ sơ về", procedure["subject"]);
         await SelectAsync("Mức bảo mật", procedure["class"]);
         await SelectAsync("Việc theo bảng thẩm quyền", procedure["matter"]);
+        await SelectAsync("Tính vào số liệu", procedure["feeds"]?["figure"]);
         await SectionAsync("Ai bắt đầu", async () =>
         {
             await WhoIsAsync(procedure["start"]!["who"]);

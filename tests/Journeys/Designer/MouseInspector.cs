@@ -131,6 +131,7 @@ internal sealed class MouseInspector(IPage page, Blueprint blueprint, IReadOnlyD
         await SelectAsync("subject", procedure["subject"]!);
         await SelectAsync("class", procedure["class"]!);
         await SelectAsync("matter", procedure["matter"]!);
+        if (procedure["feeds"] is { } feed) await SelectAsync("feeds.figure", feed["figure"]!);
         await OpenAsync("details.section[data-path=\"start\"]");
         await CheckAsync("start.single", procedure["start"]!["single"]?.GetValue<bool>() == false);
         await WhoAsync("start.who", procedure["start"]!["who"]!);

@@ -20,7 +20,7 @@ public sealed class CircleQueries(CaseStore cases, CircleStore circles, CaseDryR
         if (found is { State.Circle: null } or { Drawings.Only: not null }) return null;
         var heads = await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), scope.Now);
         if (found is null && !heads && !await MayStepInAsync(viewer, id)) return null;
-        var state = found?.State ?? (await cases.FindAsync(ReadScope.Clock, id))!.State;
+        var state = found?.State ?? (await cases.FindAsync(ReadScope.ForSystem, id))!.State;
         var context = views.Context(viewer, language);
         var mayAsk = found is null && (await looks.RefusalOfAsync(state, Asking(viewer, state, null, context)))?.Code == Refusal.ReasonMissing.Code;
         // he may not, or is himself involved
@@ -39,7 +39,7 @@ public sealed class CircleQueries(CaseStore cases, CircleStore circles, CaseDryR
     /// <summary>Lets who heads the handling body into the circle for a time. Whoever does not is answered as of a number that nobody has given.</summary>
     public async Task<ActResult> AskAsync(Viewer viewer, CaseId id, string? reason, Idempotency? idempotency = null)
     {
-        if ((!await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), viewer.ForReads().Now) && !await MayStepInAsync(viewer, id)) || await cases.FindAsync(ReadScope.Clock, id) is not { } found) return ActResult.No(Refusal.NoSuchCase);
+        if ((!await circles.IsHeadedByAsync(id, Posts(viewer), RolesOf(viewer), viewer.ForReads().Now) && !await MayStepInAsync(viewer, id)) || await cases.FindAsync(ReadScope.ForSystem, id) is not { } found) return ActResult.No(Refusal.NoSuchCase);
         return CaseCommands.Result(await runner.HandleAsync(id, Asking(viewer, found.State, reason, views.Context(viewer, Language.Vietnamese)), idempotency));
     }
 

@@ -28,6 +28,9 @@ public sealed record Vocabulary(
     ImmutableArray<WordView> Roles, ImmutableArray<WordView> Places, ImmutableArray<WordView> Bodies, ImmutableArray<WordView> Classes, ImmutableArray<WordView> Matters, ImmutableArray<WordView> Published, ImmutableArray<RuleView> Rules,
     ImmutableArray<EffectView> Effects, ImmutableArray<RecordKindView> Records, ImmutableArray<SystemPath> Paths, ImmutableArray<WordView> FieldTypes, ImmutableArray<WordView> Operators, ImmutableArray<WordView> Templates, DateOnly Today)
 {
+    /// <summary>The figures that a procedure may feed.</summary>
+    public ImmutableArray<WordView> Feeds { get; } = [.. Procedures.Figures.FigureFeed.All.Select(figure => new WordView(figure.Id, figure.Name))];
+
     /// <summary>A text goes to the designer in both languages: <c>{vi, en}</c>.</summary>
     public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {

@@ -1,3 +1,4 @@
+using Procedures.Figures;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Meetings;
@@ -30,15 +31,16 @@ public sealed record MeetingFiguresView(int Year, ShareView Keeping, ShareView A
 /// <summary>Counts what cells have entered of their meetings in a year; nobody reports it.</summary>
 public sealed class MeetingFigures(MeetingStore reads, ReferenceDataCache register, Views views)
 {
-    private const string Regular = "cell-meeting", Thematic = "thematic-meeting";
-
     /// <param name="within">only the cells of this organisation and below</param>
     public async Task<MeetingFiguresView> OfAsync(Viewer viewer, int year, Language language, OrganisationId? within = null, CancellationToken cancel = default)
     {
         var context = views.Context(viewer, language);
         var months = Enumerable.Range(1, 12).Select(month => MeetingPeriods.Of(new DateOnly(year, month, 1), 1)).Where(month => month.Start <= context.Today).ToArray();
         var quarters = Enumerable.Range(0, 4).Select(quarter => MeetingPeriods.Of(new DateOnly(year, quarter * 3 + 1, 1), 3)).Where(quarter => quarter.Start <= context.Today).ToArray();
-        var meetings = (await reads.OfAsync(viewer.ForReads(), Regular, [.. months.Select(month => month.Id)], cancel)).AddRange(await reads.OfAsync(viewer.ForReads(), Thematic, [.. quarters.Select(quarter => quarter.Id)], cancel));
+        var definitions = register.Current.Definitions;
+        var regular = await reads.OfAsync(viewer.ForReads(), definitions.ProceduresFeeding(FigureFeed.RegularMeetings), [.. months.Select(month => month.Id)], cancel);
+        var thematic = await reads.OfAsync(viewer.ForReads(), definitions.ProceduresFeeding(FigureFeed.ThematicMeetings), [.. quarters.Select(quarter => quarter.Id)], cancel);
+        var meetings = regular.AddRange(thematic);
         if (within is { } unit) meetings = [.. meetings.Where(meeting => context.Organisations.IsWithin(meeting.Cell, unit, context.Today))];
         Period[] known = [.. months.Concat(quarters).Where(period => meetings.Any(meeting => meeting.Period == period.Id))];
         var over = known.Where(period => MeetingPeriods.IsOver(period, register.Current, context.Today)).Select(period => period.Id).ToHashSet();

@@ -23,7 +23,7 @@ public sealed class Backups
     // every host that starts notes some
     private static readonly Statement AnySetting = new("select 1 from settings limit 1");
 
-    private static readonly Statement AnyRestricted = new($"select 1 from cases where {ByClass.NeedToKnow} limit 1");
+    private static readonly Statement AnyRestricted = new($"select 1 from {CaseRows.ForSystem} where {ByClass.NeedToKnow} limit 1");
 
     /// <summary>Writes the file whole or not at all; never over another one.</summary>
     /// <param name="forTests">a copy for whoever tries the program out: without need-to-know cases, keys and passwords</param>

@@ -14,10 +14,10 @@ namespace Procedures.Api.Storage.Backup;
 /// </summary>
 internal static class TestCopy
 {
-    private static readonly string These = $"(select id from cases where {ByClass.NeedToKnow})";
+    private static readonly string These = $"(select id from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // a row of the register names the entry that it came of: "0193f0c1-…/12"
-    private static readonly string OfThese = $"substr(replace(cause, '-', ''), 1, 32) in (select lower(hex(id)) from cases where {ByClass.NeedToKnow})";
+    private static readonly string OfThese = $"substr(replace(cause, '-', ''), 1, 32) in (select lower(hex(id)) from {CaseRows.ForSystem} where {ByClass.NeedToKnow})";
 
     // what somebody has sent and no step has taken yet may belong to one of them
     private static readonly string Files = $"(select id from files where case_id in {These} or (case_id is null and id not in (select file from imports where file is not null) and id not in (select file from papers where file is not null)))";
@@ -64,8 +64,8 @@ internal static class TestCopy
         // the rest of what a decision has made of a member stays, or his cell would be counted wrongly; by what it came about is not said
         yield return $"update member_rows set cause = 'import' where {OfThese}";
         yield return $"""
-            delete from case_numbers where exists (select 1 from cases c where c.{ByClass.NeedToKnow} and c.number like case_numbers.prefix || '%')
-            and not exists (select 1 from cases c where c.{ByClass.Open} and c.number like case_numbers.prefix || '%')
+            delete from case_numbers where exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.NeedToKnow} and c.number like case_numbers.prefix || '%')
+            and not exists (select 1 from {CaseRows.ForSystem} c where c.{ByClass.Open} and c.number like case_numbers.prefix || '%')
             """;
         yield return $"delete from outbox where case_id is null and {ByClass.NeedToKnow}";
         using var db = copy.Open();
@@ -74,6 +74,6 @@ internal static class TestCopy
                 yield return $"delete from {table.GetTableName()} where \"{column.GetColumnName()}\" in {These}";
         // the daily anchors seal what is not here any more; the next one begins anew
         yield return "delete from anchors";
-        yield return $"delete from cases where {ByClass.NeedToKnow}";
+        yield return $"delete from {CaseRows.ForSystem} where {ByClass.NeedToKnow}";
     }
 }

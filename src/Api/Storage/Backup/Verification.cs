@@ -29,8 +29,8 @@ public sealed class Verification(IDatabase database, ReferenceDataCache register
 {
     private const int Block = 200;
 
-    private static readonly Statement ReadIds = new("select id from cases where id > $1 order by id limit $2", Case, Int);
-    private static readonly Statement ReadCase = new("select state, unit_path, head, version, status, state_digest, class from cases where id = $1", Case);
+    private static readonly Statement ReadIds = new($"select id from {CaseRows.ForSystem} where id > $1 order by id limit $2", Case, Int);
+    private static readonly Statement ReadCase = new($"select state, unit_path, head, version, status, state_digest, class from {CaseRows.ForSystem} where id = $1", Case);
     private static readonly Statement ReadEntries = new(
         $"select {Entries.Columns}, format, digest, hash from case_events where case_id = $1 order by number", Case);
     private static readonly Statement ReadItems = new(

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
@@ -49,7 +50,7 @@ public sealed class CampaignStore(IDatabase database)
     private static readonly Statement Tell = new("update campaigns set told = $3 where case_id = $1 and step = $2 and told < $3", Case, Str, Int);
     private static readonly Statement ReadState = new("select state from campaigns where case_id = $1 and step = $2", Case, Str);
     private static readonly Statement ReadLeaving = new(
-        "select s.case_id, s.reason from sub_cases s join cases c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.state = 'removed' and c.status in ('running', 'suspended') order by s.\"row\"", Case, Str);
+        $"select s.case_id, s.reason from sub_cases s join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.state = 'removed' and c.status in ('running', 'suspended') order by s.\"row\"", Case, Str);
 
     private static readonly Statement DropRows = new("delete from sub_cases where parent = $1 and step = $2", Case, Str);
     private static readonly Statement DropCounts = new("delete from sub_case_counts where parent = $1 and step = $2", Case, Str);

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Text.Json;
@@ -16,7 +17,7 @@ namespace Procedures.Api.Storage.Campaigns;
 /// <summary>People or organisations of a scope who get their cases in one commit, and are counted in it.</summary>
 public sealed class PlannedBlock(CampaignStore campaigns, ReferenceDataCache registers, CaseClock clock, StoredCampaign campaign, int opens, List<PlannedRow> rows, IReadOnlyList<OpenCase> openings) : OpeningPlan(openings)
 {
-    private static readonly Statement ReadNumber = new("select number from cases where id = $1", Case);
+    private static readonly Statement ReadNumber = new($"select number from {CaseRows.ForSystem} where id = $1", Case);
     private static readonly Statement ReadName = new("select name from persons where id = $1", Int);
 
     private readonly SubCaseCount counts = new(campaign.Id, campaign.Step);

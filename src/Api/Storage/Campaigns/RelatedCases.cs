@@ -14,7 +14,7 @@ internal static class RelatedCases
     private static readonly Statement ReadWithin = new(
         $"""
         select s.case_id, coalesce(p.name, o.name), s.state, m.definition_version, s.step, s."row", {SubCaseStatements.Days}
-        from sub_cases s join campaigns m on m.case_id = s.parent and m.step = s.step join organisations o on o.id = s.organisation left join persons p on p.id = s.person left join cases c on c.id = s.case_id
+        from sub_cases s join campaigns m on m.case_id = s.parent and m.step = s.step join organisations o on o.id = s.organisation left join persons p on p.id = s.person left join {CaseRows.ForSystem} c on c.id = s.case_id
         where s.parent = $1 and s.unit_path >= $2 and s.unit_path < $3 and s.state in ('planned', 'open', 'done', 'ended') and (s.case_id is null or (s.case_id <> $4 and c.procedure = $5 and c.{ByClass.Open}))
         order by s.unit_path, s."row"
         """, Case, Str, Str, Case, Str);
@@ -22,8 +22,8 @@ internal static class RelatedCases
     private static Statement About(string subject, Column type) => new(
         $"""
         select c.id, c.subject_name, coalesce(s.state, case c.status when 'finished' then 'done' when 'withdrawn' then 'ended' else 'open' end), m.definition_version, s.step, coalesce(s."row", 0), {SubCaseStatements.Days}
-        from cases c left join sub_cases s on s.case_id = c.id left join campaigns m on m.case_id = s.parent and m.step = s.step
-        where {subject} and c.procedure = $2 and c.id <> $3 and c.{ByClass.Open} order by c.opened_at, c.number
+        from {CaseRows.ForAnybody} c left join sub_cases s on s.case_id = c.id left join campaigns m on m.case_id = s.parent and m.step = s.step
+        where {subject} and c.procedure = $2 and c.id <> $3 order by c.opened_at, c.number
         """, type, Str, Case);
 
     private static readonly Statement ReadAboutPerson = About("c.subject_person = $1", Int), ReadAboutOrganisation = About($"c.organisation = $1 and c.subject_kind = '{Subject.OrganisationKind}'", Int);

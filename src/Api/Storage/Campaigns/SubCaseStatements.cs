@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
@@ -162,7 +163,7 @@ internal static class SubCaseStatements
     /// <summary>Gets no case after all.</summary>
     public static readonly Statement Exclude = new("update sub_cases set state = 'excluded', reason = $4 where parent = $1 and step = $2 and \"row\" = $3", Case, Str, Long, Str);
 
-    public static readonly Statement ReadStanding = new("select s.state, s.done_on, c.number from sub_cases s left join cases c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.\"row\" = $3", Case, Str, Long);
+    public static readonly Statement ReadStanding = new($"select s.state, s.done_on, c.number from sub_cases s left join {CaseRows.ForSystem} c on c.id = s.case_id where s.parent = $1 and s.step = $2 and s.\"row\" = $3", Case, Str, Long);
 
     public static readonly Statement MoveUnit = new("update sub_cases set unit_path = $3, grassroots = $4 where parent = $1 and unit_path = $2", Case, Str, Str, Int);
 

@@ -63,7 +63,7 @@ public sealed class SubCaseStore(IDatabase database)
     // what is late comes first in one commune; over many they stand in the order of the tree
     private static Statement Reading(string filter, bool byDue) => Statements.GetOrAdd((filter, byDue), key => new Statement(
         $"""
-        select {Columns} from sub_cases s left join cases c on c.id = s.case_id left join persons p on p.id = s.person
+        select {Columns} from sub_cases s left join {CaseRows.ForViewer} c on c.id = s.case_id left join persons p on p.id = s.person
         where s.parent = $1 and s.step = $2 and s.unit_path >= $3 and s.unit_path < $4 and (c.class is null or c.{ByClass.Open} or $10) and $9 is not null and ({key.Filter}) and ($14 is null or s."row" >> 32 = $14)
         and ($11 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.kind = $11)) and ($12 is null or exists (select 1 from organisations o where o.id = s.grassroots and o.area = $12))
         and ($13 is null or exists (select 1 from organisation_flags f where s.unit_path like '%/' || f.organisation || '/%' and f.flag = $13 and f.valid_from <= $9 and (f.valid_to is null or f.valid_to >= $9)))

@@ -68,8 +68,8 @@ public sealed record ChainReport(bool Whole, int Entries, int? BrokenAt);
 /// <summary>Cases through the gate.</summary>
 public sealed class CaseStore(IDatabase database, ReferenceDataCache register, DraftStore drafts, CaseClock clock)
 {
-    private static readonly Statement ReadAny = new($"select {StoredCases.Of("cases")}, unit_path from cases where id = $1", Case);
-    private static readonly Statement ReadCase = new($"select {StoredCases.Of("cases")}, unit_path from cases where id = $1 and {CircleStatements.Exists}", Case, Int, Str, Long);
+    private static readonly Statement ReadAny = new($"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForSystem} where id = $1", Case);
+    private static readonly Statement ReadCase = new($"select {StoredCases.Of("cases")}, unit_path from {CaseRows.ForViewer} where id = $1 and {CircleStatements.Exists}", Case, Int, Str, Long);
     private static readonly Statement ReadEntries = new($"select {Entries.Columns} from case_events where case_id = $1 and {CircleStatements.Exists} order by number", Case, Int, Str, Long);
     private static readonly Statement ReadCircle = new(
         "select w.class, a.role, a.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = $1 and a.person = $2", Case, Int);

@@ -17,7 +17,7 @@ public sealed record InstanceRow(CaseId Id, string Number, string Procedure, str
 /// <summary>Cases by page for those who look after the procedures; through the same gate as every list.</summary>
 public sealed class InstanceStore(IDatabase database)
 {
-    private static readonly Statement ReadVersion = new("select version from cases where id = $1", Case);
+    private static readonly Statement ReadVersion = new($"select version from {CaseRows.ForSystem} where id = $1", Case);
 
     public async Task<(ImmutableArray<InstanceRow> Items, int Total)> ListAsync(ReadScope scope, InstanceFilter filter, CancellationToken cancel = default)
     {

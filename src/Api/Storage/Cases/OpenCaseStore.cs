@@ -14,11 +14,11 @@ public readonly record struct OpenCaseNumber(PersonId? Person, OrganisationId Or
 /// <summary>Small questions about open cases, which commands ask before they change something.</summary>
 public sealed class OpenCaseStore(IDatabase database)
 {
-    private static readonly Statement OfProcedure = new($"select subject_kind, subject_person, organisation, number from cases where procedure = $1 and status in ('running', 'suspended') and {ByClass.Open}", Str);
-    private static readonly Statement CountAt = new($"select count(*), count(parent) from cases where organisation = $1 and status in ('running', 'suspended') and {ByClass.Open}", Int);
-    private static readonly Statement SubCasesAbout = new("select id from cases where subject_person = $1 and parent is not null and status in ('running', 'suspended') order by opened_at", Int);
-    private static readonly Statement CasesBelow = new($"select id from cases where unit_path >= $1 and unit_path < $2 and status in ('running', 'suspended') and {ByClass.Open}", Str, Str);
-    private static readonly Statement Every = new("select subject_name, id, case when status = 'running' then version end from cases");
+    private static readonly Statement OfProcedure = new($"select subject_kind, subject_person, organisation, number from {CaseRows.ForAnybody} c where procedure = $1 and status in ('running', 'suspended')", Str);
+    private static readonly Statement CountAt = new($"select count(*), count(parent) from {CaseRows.ForAnybody} c where organisation = $1 and status in ('running', 'suspended')", Int);
+    private static readonly Statement SubCasesAbout = new($"select id from {CaseRows.ForSystem} where subject_person = $1 and parent is not null and status in ('running', 'suspended') order by opened_at", Int);
+    private static readonly Statement CasesBelow = new($"select id from {CaseRows.ForAnybody} c where unit_path >= $1 and unit_path < $2 and status in ('running', 'suspended')", Str, Str);
+    private static readonly Statement Every = new($"select subject_name, id, case when status = 'running' then version end from {CaseRows.ForSystem}");
 
     /// <summary>Need-to-know cases are not among them.</summary>
     public Task<List<OpenCaseNumber>> OfProcedureAsync(string procedure, CancellationToken cancel) => database.ListAsync(

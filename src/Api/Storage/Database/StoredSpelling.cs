@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;
@@ -22,8 +23,8 @@ internal sealed class StoredSpelling(IDatabase database, SettingStore settings)
     private static readonly Statement PutOrganisation = new("update organisations set search = $2 where id = $1", Int, Str);
     // of whom an open case is, its first entry says: what was typed later corrects forms, not the key
     private static readonly Statement Cases = new(
-        """
-        select c.id, c.number, c.subject_name, c.search, e.payload from cases c
+        $"""
+        select c.id, c.number, c.subject_name, c.search, e.payload from {CaseRows.ForSystem} c
         left join case_events e on e.case_id = c.id and e.number = 1 and c.subject_kind = 'applicant' and c.closed_at is null where c.id > $1 order by c.id limit $2
         """, Case, Int);
     private static readonly Statement PutCase = new("update cases set search = $2 where id = $1", Case, Str);

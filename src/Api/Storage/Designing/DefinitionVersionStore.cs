@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Database;
@@ -49,9 +50,9 @@ public sealed class DefinitionVersionStore(IDatabase database, ReferenceDataCach
         "update definitions set published = $3, published_at = $4, reason = $5, author = $6, author_name = $7 where version_id = $1 and revision = $2 and published_at is null", Str, Int, Flag, Long, Str, Int, Str);
     private static readonly Statement SetPublished = new("update definitions set published = $2 where version_id = $1 and published <> $2 and published_at is not null", Str, Flag);
     // the latest is asked for in the statement itself: a case that is opened meanwhile keeps its version
-    private static readonly Statement Delete = new("delete from definitions where version_id = $1 and not published and not exists (select 1 from cases where definition_version = $1)", Str);
+    private static readonly Statement Delete = new($"delete from definitions where version_id = $1 and not published and not exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)", Str);
     private static readonly Statement ReadPublished = new("select published from definitions where version_id = $1", Str);
-    private static readonly Statement HasCases = new("select exists (select 1 from cases where definition_version = $1)", Str);
+    private static readonly Statement HasCases = new($"select exists (select 1 from {CaseRows.ForSystem} where definition_version = $1)", Str);
 
     /// <summary>Puts a version into force or out of it, for who has more to write in the same commit.</summary>
     public static Call Setting(string versionId, bool inForce) => SetPublished.With(versionId, inForce);

@@ -36,8 +36,8 @@ public sealed class PublicationStore(IDatabase database)
     private static readonly Statement InsertRow = new("insert into publications (version_id, procedure, previous, at, person, asked, moved, failed) values ($1, $2, $3, $4, $5, $6, 0, '[]') on conflict do nothing", Str, Str, Str, Long, Int, Str);
     private static readonly Statement Progress = new("update publications set moved = moved + $2, failed = $3 where version_id = $1", Str, Int, Str);
     private static readonly Statement Undone = new("update publications set undone_at = $2 where version_id = $1", Str, Long);
-    private static readonly Statement ReadOpen = new("select id, definition_version, class from cases where procedure = $1 and status = $2", Str, Str);
-    private static readonly Statement ReadOfVersion = new("select id from cases where definition_version = $1", Str);
+    private static readonly Statement ReadOpen = new($"select id, definition_version, class from {CaseRows.ForSystem} where procedure = $1 and status = $2", Str, Str);
+    private static readonly Statement ReadOfVersion = new($"select id from {CaseRows.ForSystem} where definition_version = $1", Str);
 
     public async Task<Publication?> LatestAsync(string procedure, CancellationToken cancel = default)
     {

@@ -21,9 +21,7 @@ public readonly record struct FigureCase(CaseId? Case, OrganisationId Organisati
 /// </summary>
 public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns, FigureStore reads, ReferenceDataCache register)
 {
-    private static readonly ManyStatement ReadNames = new("select id, number, subject_name from cases where id in ($keys)", Column.Case);
-    private const string Congress = "branch-congress", Proposal = "proposal", Programme = "work-programme", Dissemination = "dissemination";
-    private static readonly string[] Transfers = ["transfer", "transfer-in", "transfer-batch"];
+    private static readonly ManyStatement ReadNames = new($"select id, number, subject_name from {CaseRows.ForAnybody} c where id in ($keys)", Column.Case);
 
     /// <summary>A task may be due long after its programme was begun.</summary>
     private const int YearsBack = 2;
@@ -36,12 +34,12 @@ public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns,
     // who has his answer waits for nothing but the next meeting, where it is told; an accusation was never sent to the level above
     private static readonly Statement ReadProposals = new(
         $"""
-        select c.id, c.organisation, c.opened_at, case when c.outcome is not null or exists (select 1 from work_items w where w.case_id = c.id and w.outcome = 'answer') then 1 else 0 end
-        from cases c where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and (c.unit_path || '') >= $4 and (c.unit_path || '') < $5
-        and c.{ByClass.Open} and c.status <> 'withdrawn' and (c.outcome is null or c.outcome <> 'passed-on')
-        """, Str, Long, Long, Str, Str);
+        select c.id, c.organisation, c.opened_at, case when c.outcome is not null or exists (select 1 from work_items w where w.case_id = c.id and w.outcome = $6) then 1 else 0 end
+        from {CaseRows.ForAnybody} c where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and (c.unit_path || '') >= $4 and (c.unit_path || '') < $5
+        and c.status <> 'withdrawn' and (c.outcome is null or c.outcome <> $7)
+        """, Str, Long, Long, Str, Str, Str, Str);
 
-    private static readonly string OfCampaigns = $"from cases c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and s.unit_path >= $4 and s.unit_path < $5 and c.{ByClass.Open} and p.{ByClass.Open} and {InScope}";
+    private static readonly string OfCampaigns = $"from {CaseRows.ForAnybody} c join campaigns p on p.case_id = c.id join sub_cases s on s.parent = p.case_id and s.step = p.step where c.procedure = $1 and {Opened} >= $2 and {Opened} < $3 and s.unit_path >= $4 and s.unit_path < $5 and p.{ByClass.Open} and {InScope}";
 
     private static readonly Statement ReadTasks = new($"select s.case_id, s.organisation, s.state, s.done_on, s.result, p.definition_version, p.step, {SubCaseStatements.Days} {OfCampaigns}", Str, Long, Long, Str, Str);
 
@@ -62,18 +60,24 @@ public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns,
     {
         var found = new Dictionary<string, IReadOnlyList<FigureCase>>();
         var queries = new List<Query>();
+        var definitions = register.Current.Definitions;
         object[] begun = [Instant.StartOf(period.First.AddYears(-YearsBack)), Instant.StartOf(period.Last.AddDays(1)), path, SubCaseStore.EndOf(path)];
         if (Wanted(Figure.Proposals) is { } proposals)
-            queries.Add(new(ReadProposals.With(Proposal, Instant.StartOf(period.First), begun[1], path, begun[3]), row => proposals.Add(new(row.Case(0), row.Organisation(1), new(row.Int(3), 1), row.Instant(2).Day))));
+            foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Proposals))
+                queries.Add(new(ReadProposals.With(procedure, Instant.StartOf(period.First), begun[1], path, begun[3], feed.Counts ?? "", feed.LeavesOut ?? ""), row => proposals.Add(new(row.Case(0), row.Organisation(1), new(row.Int(3), 1), row.Instant(2).Day))));
         var (tasks, inTime) = (Wanted(Figure.Tasks), Wanted(Figure.TasksInTime));
-        if (tasks is not null || inTime is not null) queries.Add(new(ReadTasks.With([Programme, .. begun]), row => AddTask(row, period, tasks, inTime)));
+        if (tasks is not null || inTime is not null) 
+            foreach (var (procedure, feed) in definitions.Feeds(FigureFeed.Tasks))
+                queries.Add(new(ReadTasks.With([procedure, .. begun]), row => AddTask(row, feed, period, tasks, inTime)));
         var texts = new Dictionary<CaseId, FigureCase>();
-        if (Wanted(Figure.Informed) is not null) queries.Add(new(ReadTexts.With([Dissemination, .. begun, period.First, period.Last]), row => AddText(row, texts)));
+        if (Wanted(Figure.Informed) is not null) 
+            foreach (var procedure in definitions.ProceduresFeeding(FigureFeed.Informed))
+                queries.Add(new(ReadTexts.With([procedure, .. begun, period.First, period.Last]), row => AddText(row, texts)));
         if (queries.Count > 0) await database.ReadAsync(cancel, [.. queries]);
         if (found.ContainsKey(Figure.Informed)) found[Figure.Informed] = [.. texts.Values];
         if (only is null or Figure.Congresses && await CongressesAsync(path, period, cancel) is { } congresses) found[Figure.Congresses] = congresses;
         // what was late on another day nobody knows any more
-        if (only is null or Figure.LateTransfers && period.Last == today) found[Figure.LateTransfers] = await reads.LateCasesAsync(Transfers, path, today, cancel);
+        if (only is null or Figure.LateTransfers && period.Last == today) found[Figure.LateTransfers] = await reads.LateCasesAsync(definitions.ProceduresFeeding(FigureFeed.Transfers), path, today, cancel);
         return found;
 
         List<FigureCase>? Wanted(string figure)
@@ -88,7 +92,7 @@ public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns,
     /// <summary>What a figure comes to.</summary>
     public static FigureNumber NumberOf(string figure, IReadOnlyList<FigureCase> rows) => figure == Figure.LateTransfers ? new(rows.Count) : FigureNumber.Sum(rows.Select(row => row.Counts));
 
-    private void AddTask(Row row, FigurePeriod period, List<FigureCase>? tasks, List<FigureCase>? inTime)
+    private void AddTask(Row row, FigureFeed feed, FigurePeriod period, List<FigureCase>? tasks, List<FigureCase>? inTime)
     {
         const int first = 7;
         if (register.Current.Definitions.Find(row.Text(5))?.Nodes.GetValueOrDefault(row.Text(6))?.Campaign is not { } drawn) return;
@@ -96,7 +100,7 @@ public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns,
         if (milestone < 0 || row.DayOrNull(first + milestone * 2) is not { } due || !period.Covers(due)) return;
         var isDone = row.Text(2) == "done" && row.DayOrNull(3) <= period.Last;
         tasks?.Add(new(row.CaseOrNull(0), row.Organisation(1), new(isDone ? 1 : 0, 1), due));
-        if (isDone) inTime?.Add(new(row.CaseOrNull(0), row.Organisation(1), new(ResultKey.Read(row.TextOrNull(4) ?? "").Result == "in-time" ? 1 : 0, 1), due));
+        if (isDone) inTime?.Add(new(row.CaseOrNull(0), row.Organisation(1), new(ResultKey.Read(row.TextOrNull(4) ?? "").Result == feed.Counts ? 1 : 0, 1), due));
     }
 
     private static void AddText(Row row, Dictionary<CaseId, FigureCase> texts)
@@ -124,10 +128,11 @@ public sealed class FigureCaseStore(IDatabase database, CampaignStore campaigns,
     /// <summary>The latest campaign of cells' congresses that was launched by the end of a period, and which of its procedures they are.</summary>
     private async Task<(StoredCampaign Campaign, int Opens)?> CampaignAsync(FigurePeriod period, CancellationToken cancel)
     {
+        var congresses = register.Current.Definitions.ProceduresFeeding(FigureFeed.Congresses);
         foreach (var stored in await campaigns.BeforeAsync(Instant.StartOf(period.Last.AddDays(1)), new CaseId(Guid.Empty), cancel))
         {
             if (stored.Class.IsNeedToKnow() || register.Current.Definitions.Find(stored.Version)?.Nodes.GetValueOrDefault(stored.Step)?.Campaign is not { } drawn) continue;
-            var opens = drawn.Opens.Index().Where(one => one.Item.Procedure == Congress).Select(one => one.Index).DefaultIfEmpty(-1).First();
+            var opens = drawn.Opens.Index().Where(one => congresses.Contains(one.Item.Procedure)).Select(one => one.Index).DefaultIfEmpty(-1).First();
             if (opens >= 0) return (stored, opens);
         }
         return null;

@@ -37,31 +37,29 @@ public sealed record SaidByOrganisations(IReadOnlyDictionary<OrganisationId, Cel
 /// <summary>What cases and records say of a unit, counted by the database. Need-to-know cases are in no count.</summary>
 public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
 {
-    private const string Regular = "cell-meeting", Thematic = "thematic-meeting";
-
     // out of the index of periods alone: a plain unit_path would have its own one read instead, with every case
     private const string Way = "(unit_path || '')";
 
-    private static readonly string Meetings = $"from cases where procedure = $1 and period >= $2 and period <= $3 and {Way} >= $4 and {Way} < $5 and {ByClass.Open} and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
+    private static readonly string Meetings = $"from {CaseRows.ForAnybody} c where procedure in ($keys) and period >= $1 and period <= $2 and {Way} >= $3 and {Way} < $4 and (outcome is null or outcome <> '{PeriodEnds.OutOfScope}')";
 
     // by what a cell is: one that came later, or was dissolved, did not owe all
-    private static readonly Statement ReadKept = new($"select {Way}, count(*), sum(case when outcome = '{PeriodMeeting.Held}' then 1 else 0 end) {Meetings} group by {Way}", Str, Str, Str, Str, Str);
-    private static readonly Statement ReadPeriods = new($"select period, count(*), sum(case when outcome = '{PeriodMeeting.Held}' then 1 else 0 end) {Meetings} group by period order by period", Str, Str, Str, Str, Str);
-    private static readonly Statement ReadPausing = new(
-        $"select count(*) from (select {Way} {Meetings} and outcome in ('{PeriodEnds.NotHeld}', '{PeriodEnds.NoEntry}') group by {Way} having count(*) = 2) twice", Str, Str, Str, Str, Str);
+    private static readonly ManyStatement ReadKept = new($"select {Way}, count(distinct period), count(distinct case when outcome = '{PeriodMeeting.Held}' then period end) {Meetings} group by {Way}", Str, Str, Str, Str, Str);
+    private static readonly ManyStatement ReadPeriods = new($"select period, count(*), sum(case when outcome = '{PeriodMeeting.Held}' then 1 else 0 end) {Meetings} group by period order by period", Str, Str, Str, Str, Str);
+    private static readonly ManyStatement ReadPausing = new(
+        $"select count(*) from (select {Way} {Meetings} and outcome in ('{PeriodEnds.NotHeld}', '{PeriodEnds.NoEntry}') group by {Way} having count(distinct period) = 2) twice", Str, Str, Str, Str, Str);
 
-    private static readonly string IsOpenWork = $"c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Open} and c.{ByClass.Open}";
+    private static readonly string IsOpenWork = $"c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting and d.{ByClass.Open}";
 
     private static readonly Statement ReadLate = new(
         $"""
-        select d.unit_path, d."of", d.is_span, count(*), min(d.due) from deadlines d join cases c on c.id = d.case_id
+        select d.unit_path, d."of", d.is_span, count(*), min(d.due) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
         where d.due < $1 and d.unit_path >= $2 and d.unit_path < $3 and {IsOpenWork} group by d.unit_path, d."of", d.is_span
         """, Day, Str, Str);
 
     // a span is everybody's who has work in the case now; who has secret work in it is not told
     private static readonly Statement ReadHolders = new(
         $"""
-        select d.case_id, d.deadline, d."of", d.is_span, a.person from deadlines d join cases c on c.id = d.case_id
+        select d.case_id, d.deadline, d."of", d.is_span, a.person from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
         join work_items w on w.case_id = d.case_id and w.state = 'open' and w.{ByClass.Open} and (d.is_span or w.item = d.work_item)
         join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
         where d.due = $1 and d.unit_path >= $2 and d.unit_path < $3 and {IsOpenWork} order by d.case_id, d.deadline, a.person limit 20
@@ -69,7 +67,7 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
 
     private static readonly Statement ReadLateCases = new(
         $"""
-        select d.case_id, c.organisation, c.procedure, d."of", d.is_span, min(d.due) from deadlines d join cases c on c.id = d.case_id
+        select d.case_id, c.organisation, c.procedure, d."of", d.is_span, min(d.due) from deadlines d join {CaseRows.ForAnybody} c on c.id = d.case_id
         where d.due < $1 and d.unit_path >= $2 and d.unit_path < $3 and {IsOpenWork} group by d.case_id, c.organisation, c.procedure, d."of", d.is_span
         """, Day, Str, Str);
 
@@ -100,22 +98,25 @@ public sealed class FigureStore(IDatabase database, ReferenceDataCache register)
         var end = SubCaseStore.EndOf(path);
         Period[] months = [.. PeriodsIn(period, 1, today)], quarters = [.. PeriodsIn(period, 3, today)];
         var counts = new Dictionary<string, FigureNumber>();
-        Query Periods(string procedure, Period[] of) => new(ReadPeriods.With(procedure, of[0].Id, of[^1].Id, path, end), row => counts[row.Text(0)] = new(row.Long(2), row.Long(1)));
-        if (months.Length == 0) return new(FigureNumber.Unknown, null, FigureNumber.Unknown, 0);
-        await database.ReadAsync(cancel, [Periods(Regular, months), .. quarters.Length > 0 ? [Periods(Thematic, quarters)] : Array.Empty<Query>()]);
+        var regular = register.Current.Definitions.ProceduresFeeding(FigureFeed.RegularMeetings);
+        var thematic = register.Current.Definitions.ProceduresFeeding(FigureFeed.ThematicMeetings);
+        IEnumerable<Query> Periods(string[] procedures, Period[] of) =>
+            of.Length == 0 ? [] : ReadPeriods.Of(procedures, row => counts[row.Text(0)] = new(row.Long(2), row.Long(1)), of[0].Id, of[^1].Id, path, end);
+        if (months.Length == 0 || regular.Length == 0) return new(FigureNumber.Unknown, null, FigureNumber.Unknown, 0);
+        await database.ReadAsync(cancel, [.. Periods(regular, months), .. Periods(thematic, quarters)]);
         // a period in which nobody had a case was before the program
         Period[] over = [.. months.Where(month => counts.ContainsKey(month.Id) && IsOver(month))], overQuarters = [.. quarters.Where(quarter => counts.ContainsKey(quarter.Id) && IsOver(quarter))];
         var latest = months.LastOrDefault(month => counts.ContainsKey(month.Id));
         var (owed, kept, pausing) = (new Dictionary<string, int>(), new Dictionary<string, int>(), 0);
-        Query Kept(string procedure, Period[] of) => new(ReadKept.With(procedure, of[0].Id, of[^1].Id, path, end), row =>
+        IEnumerable<Query> Kept(string[] procedures, Period[] of) => ReadKept.Of(procedures, row =>
         {
             if (row.Long(1) == of.Length) owed[row.Text(0)] = owed.GetValueOrDefault(row.Text(0)) + 1;
             if (row.Long(2) == of.Length) kept[row.Text(0)] = kept.GetValueOrDefault(row.Text(0)) + 1;
-        });
+        }, of[0].Id, of[^1].Id, path, end);
         List<Query> queries = [];
-        if (over.Length > 0) queries.Add(Kept(Regular, over));
-        if (overQuarters.Length > 0) queries.Add(Kept(Thematic, overQuarters));
-        if (over.Length > 1) queries.Add(new(ReadPausing.With(Regular, over[^2].Id, over[^1].Id, path, end), row => pausing = (int)row.Long(0)));
+        if (over.Length > 0) queries.AddRange(Kept(regular, over));
+        if (overQuarters.Length > 0) queries.AddRange(Kept(thematic, overQuarters));
+        if (over.Length > 1) queries.AddRange(ReadPausing.Of(regular, row => pausing = (int)row.Long(0), over[^2].Id, over[^1].Id, path, end));
         if (queries.Count > 0) await database.ReadAsync(cancel, [.. queries]);
         var all = (over.Length > 0 ? 1 : 0) + (overQuarters.Length > 0 ? 1 : 0);
         return new(all == 0 ? FigureNumber.Unknown : new(owed.Count(cell => cell.Value == all && kept.GetValueOrDefault(cell.Key) == all), owed.Count(cell => cell.Value == all)),

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Rules;
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Text.Json;
@@ -15,7 +16,7 @@ using static Procedures.Api.Storage.Database.Column;
 namespace Procedures.Api.Storage.Figures;
 
 /// <summary>Reads what forms count beside the members themselves: ratings, awards, badges, cards, and what admissions asked of people.</summary>
-public sealed class FormFactStore(IDatabase database, RatingStore ratings)
+public sealed class FormFactStore(IDatabase database, RatingStore ratings, ReferenceDataCache referenceData)
 {
     private const string Standing = "(r.state is null or r.state = 'under-review') and not exists (select 1 from records n where n.replaces = r.id)";
 
@@ -24,7 +25,7 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings)
     private static readonly Statement ReadCards = new(
         $"select r.organisation, r.unit_path, r.data from records r where r.kind = '{RecordKinds.Card}' and r.number is not null and r.cause like '%/%' and r.valid_from >= $1 and r.valid_from <= $2 and {Standing}", Day, Day);
 
-    private static readonly ManyStatement ReadCases = new($"select id, subject_person from cases where procedure = 'admission' and {ByClass.Open} and subject_person in ($keys) order by opened_at", Int);
+    private static readonly ManyStatement ReadCases = new($"select id, subject_person from {CaseRows.ForAnybody} c where procedure = $1 and subject_person in ($keys) order by opened_at", Int, Str);
     // what somebody is asked about himself stands in the first entries
     private static readonly ManyStatement ReadFirst = new($"select {Entries.Columns}, case_id from case_events where number <= 4 and case_id in ($keys)", Case);
 
@@ -55,7 +56,9 @@ public sealed class FormFactStore(IDatabase database, RatingStore ratings)
     public async Task<IReadOnlyDictionary<PersonId, AdmittedPerson>> AdmissionsAsync(IEnumerable<PersonId> people, CancellationToken cancel)
     {
         var cases = new Dictionary<CaseId, PersonId>();
-        Query[] whose = [.. ReadCases.Of(people, row => cases[row.Case(0)] = row.Person(1))];
+        var admissions = referenceData.Current.Definitions.ProceduresFeeding(FigureFeed.Admissions);
+        PersonId[] admitted = [.. people];
+        Query[] whose = [.. admissions.SelectMany(procedure => ReadCases.Of(admitted, row => cases[row.Case(0)] = row.Person(1), procedure))];
         if (whose.Length > 0) await database.ReadAsync(cancel, whose);
         var asked = new Dictionary<PersonId, AdmittedPerson>();
         Query[] first = [.. ReadFirst.Of(cases.Keys, row =>

@@ -18,7 +18,7 @@ public static class OrganisationImportStore
     // what has come to an organisation since: a case that people may know of, people, a post, a change by hand
     private static readonly Statement InUse = new(
         $"""
-        select organisation from cases where {ByClass.Open} union select cell from persons where state <> 'out' union select organisation from positions where valid_to is null or valid_to >= valid_from
+        select organisation from {CaseRows.ForAnybody} c union select cell from persons where state <> 'out' union select organisation from positions where valid_to is null or valid_to >= valid_from
         union select organisation from administration_acts where organisation is not null and number > $1
         """, Int);
 

@@ -33,7 +33,7 @@ public sealed class RegisterPeople(IDatabase database, Func<string, string> proc
     private static readonly Statement Emails = new($"select id, email from persons where email is not null and id in ({These})", Ints);
     // a secret case does not exist for whoever imports
     private static readonly Statement OpenCases = new(
-        $"select subject_person, procedure, number from cases where subject_person in ({These}) and status in ('running', 'suspended') and {ByClass.Open} order by number", Ints);
+        $"select subject_person, procedure, number from {CaseRows.ForAnybody} c where subject_person in ({These}) and status in ('running', 'suspended') order by number", Ints);
 
     /// <summary>Everybody of the register by his keys, the last row of all histories, and the register's own first day.</summary>
     public async Task<(KnownPeople People, long Seen, DateOnly? First)> AllAsync(DateOnly on, CancellationToken cancel)

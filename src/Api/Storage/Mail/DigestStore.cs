@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -20,9 +21,9 @@ public sealed class DigestStore
 {
     // a span is everybody's who has work in the case now
     private const string Items =
-        """
+        $"""
         select d.case_id, d.deadline, d."of", d.class, d.statutory, d.due, d.work_item, d.is_span, c.number, c.subject_name, c.definition_version, c.organisation, c.unit_path, c.class, a.person, a.organisation, c.period
-        from deadlines d join cases c on c.id = d.case_id
+        from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
         left join work_items w on w.case_id = d.case_id and w.state = 'open' and (d.is_span or w.item = d.work_item)
         left join work_item_assignees a on a.case_id = w.case_id and a.item = w.item and a.box in ('mine', 'queue')
         where d.due <= $1 and c.status = 'running' and not d.is_wait and not d.is_reminder and not d.resting
@@ -32,8 +33,8 @@ public sealed class DigestStore
     private static readonly Statement ReadOwn = new(
         $"{Items} and (d.case_id, d.work_item) in (select o.case_id, o.item from work_item_assignees o where o.person = $2 and o.box in ('mine', 'queue')) order by d.due, d.case_id, d.deadline", Day, Int);
     private static readonly Statement ReadParked = new(
-        "select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from cases where faults > 0 and status in ('running', 'suspended') and unit_path >= $1 and unit_path < $2", Str, Str);
-    private static readonly Statement ReadHead = new("select id, number, subject_name, definition_version, organisation from cases where id = $1", Case);
+        $"select id, number, subject_name, definition_version, organisation, unit_path, class, opened_at from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and unit_path >= $1 and unit_path < $2", Str, Str);
+    private static readonly Statement ReadHead = new($"select id, number, subject_name, definition_version, organisation from {CaseRows.ForSystem} where id = $1", Case);
     private static readonly Statement ReadTold = new("select person, case_id, deadline, consequence, due, told_on from digest_lines");
     private static readonly Statement ReadToldTo = new("select person, case_id, deadline, consequence, due, told_on from digest_lines where person = $1", Int);
     private static readonly Statement ReadOff = new("select person from digests_off");

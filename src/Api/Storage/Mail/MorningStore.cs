@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Timers;
 using Procedures.Definitions;
@@ -23,7 +24,7 @@ public sealed class MorningStore
         """;
     // what the calendar opened for a period, and nobody has touched yet
     private const string ComesRound = "(c.period is not null and w.opened_at = c.opened_at)";
-    private const string Work = "from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join cases c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
+    private const string Work = $"from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id where a.box in ('mine', 'queue') and c.status = 'running'";
 
     private static readonly Statement ReadUntold = new($"select a.person, a.organisation, w.due {Work} and not {ComesRound} and not {IsTold}");
     private static readonly Statement ReadOwn = new($"select a.case_id, a.item, w.step, w.due, w.returned, w.class, case when {IsTold} then 1 else 0 end, case when w.version = 1 then w.opened_at end, case when {ComesRound} then 1 else 0 end {Work} and a.person = $1 order by w.due is null, w.due, w.opened_at limit 500", Int);

@@ -120,13 +120,15 @@ public sealed class Outbox
     {
         if (!scope.Administrator) return new([], null);
         await using var db = database.Open();
+        // only the number of a case is read, and only for a mail that is listed
+        var cases = db.CasesVisibleTo(ReadScope.ForSystem);
         var rows = db.Outbox.Where(row => row.Class < NeedToKnow.From || scope.IsHost);
         if (state is not null) rows = rows.Where(row => row.State == state);
         if (Cursor.Read(cursor, 1) is [var last] && long.TryParse(last, out var before)) rows = rows.Where(row => row.Id < before);
         size = Cursor.Size(size);
         var page = await rows.OrderByDescending(row => row.Id).Take(size + 1)
             .Select(row => new OutboxEnvelope(
-                row.Id, row.Kind, row.CaseId, db.Cases.Where(@case => @case.Id == row.CaseId).Select(@case => @case.Number).FirstOrDefault(),
+                row.Id, row.Kind, row.CaseId, cases.Where(@case => @case.Id == row.CaseId).Select(@case => @case.Number).FirstOrDefault(),
                 row.Name, row.Address, row.State, row.Attempts, row.QueuedAt, row.DueAt, row.SentAt, row.LastAnswer))
             .ToListAsync(cancel);
         return new([.. page.Take(size)], page.Count > size ? Cursor.Write(page[size - 1].Id) : null);

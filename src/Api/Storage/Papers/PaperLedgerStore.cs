@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
@@ -12,8 +13,8 @@ namespace Procedures.Api.Storage.Papers;
 public static class PaperLedgerStore
 {
     private static readonly Statement ReadNumbers = new(
-        """
-        select p.number, p.serial, p.state, p.paper_date, p.lapsed, p.held_until, p.kind, p.about, p.revoked_by, p.case_id, c.class from papers p left join cases c on c.id = p.case_id
+        $"""
+        select p.number, p.serial, p.state, p.paper_date, p.lapsed, p.held_until, p.kind, p.about, p.revoked_by, p.case_id, c.class from papers p left join {CaseRows.ForSystem} c on c.id = p.case_id
         where p.issuer = $1 and p.series = $2 and p.book = $3
         """, Int, Str, Int);
     private static readonly Statement ReadBook = new("select last, closed_at from paper_books where issuer = $1 and series = $2 and book = $3", Int, Str, Int);

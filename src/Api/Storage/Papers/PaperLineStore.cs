@@ -41,8 +41,8 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache regist
     private static readonly Statement ReadBooks = new("select series, book, count(*) from papers where issuer = $1 group by series, book union all select series, book, 0 from paper_books where issuer = $1", Int);
     private static readonly Statement ReadUntold = new(
         $"""
-        select p.number, p.case_id, p.code, p.step, p.serial from papers p join cases c on c.id = p.case_id
-        where p.issuer = $1 and p.series = $2 and p.book = $3 and p.serial < $4 and p.paper is null and c.{ByClass.Open} order by p.serial desc limit $5
+        select p.number, p.case_id, p.code, p.step, p.serial from papers p join {CaseRows.ForAnybody} c on c.id = p.case_id
+        where p.issuer = $1 and p.series = $2 and p.book = $3 and p.serial < $4 and p.paper is null order by p.serial desc limit $5
         """, Int, Str, Int, Int, Int);
 
     /// <summary>The books in which an issuer has numbers, and how many, or has said where they stand.</summary>
@@ -131,7 +131,7 @@ public sealed class PaperLineStore(IDatabase database, ReferenceDataCache regist
         var files = scans.Length == 0 ? [] : await db.Files.Where(row => scans.Contains(row.Id)).Select(row => new { row.Id, row.Name, row.Sha256 }).ToDictionaryAsync(row => row.Id, row => (row.Name, row.Sha256), cancel);
         var ids = rows.Select(row => row.CaseId).OfType<CaseId>().Distinct().ToArray();
         if (ids.Length == 0) return [.. rows.Select(row => new BookLine(row, null, false) { Scan = ScanOf(row) })];
-        var cases = await db.Cases.Where(row => ids.Contains(row.Id)).Select(row => new { row.Id, row.Number, row.Class, row.DefinitionVersion }).ToDictionaryAsync(row => row.Id, cancel);
+        var cases = await db.CasesVisibleTo(ReadScope.ForSystem).Where(row => ids.Contains(row.Id)).Select(row => new { row.Id, row.Number, row.Class, row.DefinitionVersion }).ToDictionaryAsync(row => row.Id, cancel);
         var seen = (await db.CasesVisibleTo(scope).Where(row => ids.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)).ToHashSet();
         return [.. rows.Select(row =>
         {

@@ -136,7 +136,7 @@ public sealed class MemberStore
         CaseId[] ids = [.. causes.Select(of => of.Key)];
         await using var db = database.Open();
         var known = Gate.Circle(db, scope);
-        return [.. (await db.Cases.Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !known.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)).SelectMany(id => causes[id])];
+        return [.. (await db.CasesVisibleTo(ReadScope.ForSystem).Where(row => ids.Contains(row.Id) && row.Class >= NeedToKnow.From && !known.Contains(row.Id)).Select(row => row.Id).ToListAsync(cancel)).SelectMany(id => causes[id])];
     }
 
     /// <summary>How many members each cell counts today.</summary>

@@ -17,9 +17,9 @@ public readonly record struct OrganisationContents(int Members, int Others, int 
 public sealed class RegisterEditStore(IDatabase database)
 {
     // what a campaign has opened for everybody follows the register
-    private static readonly Statement OpenCaseOf = new($"select number from cases where subject_person = $1 and parent is null and status in ('running', 'suspended') and {ByClass.Open} order by opened_at limit 1", Int);
+    private static readonly Statement OpenCaseOf = new($"select number from {CaseRows.ForAnybody} c where subject_person = $1 and parent is null and status in ('running', 'suspended') order by opened_at limit 1", Int);
     // of need-to-know cases nobody is told a number
-    private static readonly Statement OpenCasesAt = new($"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from cases where organisation = $1 and status in ('running', 'suspended')", Int);
+    private static readonly Statement OpenCasesAt = new($"select count(*), coalesce(sum(case when {ByClass.Open} then 1 else 0 end), 0) from {CaseRows.ForSystem} where organisation = $1 and status in ('running', 'suspended')", Int);
     private static readonly Statement SameName = new("select id, name, birth_date, birth_known, state from persons where search = $1 order by id", Str);
     private static readonly Statement MembersBelow = new("select count(*) from persons where unit_path >= $1 and unit_path < $2 and state in ('official', 'probationary')", Str, Str);
 

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
@@ -10,13 +11,13 @@ namespace Procedures.Api.Storage.Register;
 public sealed class UnitPathStore(IDatabase database, ReferenceDataCache register)
 {
     // a way ends with the organisation itself: only whose way does not lead there as it did has to be looked for
-    private static readonly Statement OfCases = new("select distinct unit_path from cases");
-    private static readonly Statement OfCasesOn = new("select distinct organisation from cases where unit_path = $1", Str);
+    private static readonly Statement OfCases = new($"select distinct unit_path from {CaseRows.ForSystem}");
+    private static readonly Statement OfCasesOn = new($"select distinct organisation from {CaseRows.ForSystem} where unit_path = $1", Str);
     private static readonly Statement OfPersons = new("select distinct unit_path from persons");
     private static readonly Statement OfPersonsOn = new("select distinct cell from persons where unit_path = $1", Str);
     private static readonly Statement MoveCases = new("update cases set unit_path = $2 where organisation = $1 and unit_path <> $2", Int, Str);
-    private static readonly Statement MoveWork = new("update work_items set unit_path = $2 where case_id in (select id from cases where organisation = $1) and unit_path <> $2", Int, Str);
-    private static readonly Statement MoveDeadlines = new("update deadlines set unit_path = $2 where case_id in (select id from cases where organisation = $1) and unit_path <> $2", Int, Str);
+    private static readonly Statement MoveWork = new($"update work_items set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2", Int, Str);
+    private static readonly Statement MoveDeadlines = new($"update deadlines set unit_path = $2 where case_id in (select id from {CaseRows.ForSystem} where organisation = $1) and unit_path <> $2", Int, Str);
     private static readonly Statement MovePersons = new("update persons set unit_path = $2 where cell = $1 and unit_path <> $2", Int, Str);
 
     private static readonly Statement OfSubCases = new("select distinct parent, unit_path from sub_cases");

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
@@ -35,9 +36,9 @@ public sealed class CalendarStore
 
     // both arms lie on the index of due days: what counts forward over the day, and what counts back over it
     private static readonly Statement ReadCounting = new(
-        """
+        $"""
         select d.case_id, d.deadline, d."of", d.statutory, d.start, d.due, d.working_days, d.extended_by, d.class, c.number, c.subject_name, c.organisation, c.definition_version, c.class
-        from deadlines d join cases c on c.id = d.case_id
+        from deadlines d join {CaseRows.ForSystem} c on c.id = d.case_id
         where d.working_days is not null and not d.resting and ((d.due >= $1 and d.start < $1) or (d.due <= $1 and d.start > $1)) and d.unit_path >= $2 and d.unit_path < $3
         order by d.due, d.case_id, d.deadline
         """, Day, Str, Str);

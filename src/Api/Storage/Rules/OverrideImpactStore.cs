@@ -57,7 +57,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
         string[] versions = [.. drawn.Keys.Select(key => key.VersionId).Distinct()], ofs = [.. drawn.Keys.Select(key => key.Of).Distinct()];
         await using var db = database.Open();
         var rows = await (from row in db.Deadlines
-                          join @case in db.Cases on row.CaseId equals @case.Id
+                          join @case in db.CasesVisibleTo(ReadScope.ForSystem) on row.CaseId equals @case.Id
                           where !row.Resting && !row.IsWait && !row.IsReminder && row.Start >= @from && ofs.Contains(row.Of) && versions.Contains(@case.DefinitionVersion)
                           orderby row.Due, row.CaseId, row.Deadline
                           select new { row, @case.Number, @case.SubjectName, @case.Organisation, @case.DefinitionVersion, @case.Class }).ToListAsync(cancel);
@@ -66,7 +66,7 @@ public sealed class OverrideImpactStore(IDatabase database, CaseStore cases)
         {
             if (!drawn.TryGetValue((one.DefinitionVersion, one.row.Of), out var rule) || !register.Rules.TryAt(rule, one.row.Start, out var value, register.Province)) continue;
             // a rule may be chosen by another day of the case than that from which it is counted
-            if (value.Content is DurationRule { ChosenBy: { } field } && (await cases.FindAsync(ReadScope.Clock, one.row.CaseId, cancel))?.State.LatestDay(field) is { } chosen) register.Rules.TryAt(rule, chosen, out value, register.Province);
+            if (value.Content is DurationRule { ChosenBy: { } field } && (await cases.FindAsync(ReadScope.ForSystem, one.row.CaseId, cancel))?.State.LatestDay(field) is { } chosen) register.Rules.TryAt(rule, chosen, out value, register.Province);
             if (value?.Content is not DurationRule { Duration: var length }) continue;
             var calendar = register.CalendarOf(one.Organisation, today);
             var due = calendar.AddWorkingDays(DeadlineArithmetic.Due(one.row.Start, length, calendar), one.row.ExtendedBy);

@@ -8,7 +8,7 @@ namespace Procedures.Api.Storage.Running;
 internal static class StepStatements
 {
     public static readonly Statement ReadCase = new(
-        $"select {StoredCases.Of("cases")}, version, unit_path, head, (select version from register_version where id = 1) from cases where id = $1", Case);
+        $"select {StoredCases.Of("cases")}, version, unit_path, head, (select version from register_version where id = 1) from {CaseRows.ForSystem} where id = $1", Case);
 
     public static readonly Statement ReadRegisterVersion = new("select version from register_version where id = 1");
 
@@ -64,10 +64,10 @@ internal static class StepStatements
 
     // the class of the reader's own work in the case tells whether he is in its circle
     public static readonly Statement ReadMeetings = new(
-        """
+        $"""
         select m.sheet, c.number, m.class, c.unit_path,
         (select max(w.class) from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item where a.case_id = m.case_id and a.person = $4)
-        from meetings m join cases c on c.id = m.case_id join case_events e on e.case_id = m.case_id and e.number = m.entry
+        from meetings m join {CaseRows.ForSystem} c on c.id = m.case_id join case_events e on e.case_id = m.case_id and e.number = m.entry
         where m.organisation = $1 and m.body = $2 and m.day = $3 and m.case_id <> $5 order by e.at desc, c.number desc
         """, Int, Str, Day, Int, Case);
 
@@ -167,20 +167,20 @@ internal static class StepStatements
         "insert into open_subjects (procedure, subject_key, case_id) select $1, $2, $3 where not exists (select 1 from open_subjects where procedure = $1 and subject_key = $2 and case_id = $3)",
         Str, Bytes, Case);
 
-    public static readonly Statement ReadOpening = new("select o.case_id, c.number from openings o left join cases c on c.id = o.case_id where o.procedure = $1 and o.subject_key = $2", Str, Bytes);
+    public static readonly Statement ReadOpening = new($"select o.case_id, c.number from openings o left join {CaseRows.ForSystem} c on c.id = o.case_id where o.procedure = $1 and o.subject_key = $2", Str, Bytes);
 
     public static readonly Statement InsertOpening = new("insert into openings (procedure, subject_key, case_id, period) values ($1, $2, $3, $4)", Str, Bytes, Case, Str) { PutsRow = true };
 
     private const string Earlier = "procedure = $2 and id <> $3 and ($4 = '' or period < $4) order by opened_at desc, number desc limit 24";
 
-    public static readonly Statement ReadEarlierOfPerson = new($"select id, period, outcome from cases where subject_person = $1 and {Earlier}", Int, Str, Case, Str);
+    public static readonly Statement ReadEarlierOfPerson = new($"select id, period, outcome from {CaseRows.ForSystem} where subject_person = $1 and {Earlier}", Int, Str, Case, Str);
 
-    public static readonly Statement ReadEarlierOfPlace = new($"select id, period, outcome from cases where unit_path = $1 and subject_kind = 'organisation' and {Earlier}", Str, Str, Case, Str);
+    public static readonly Statement ReadEarlierOfPlace = new($"select id, period, outcome from {CaseRows.ForSystem} where unit_path = $1 and subject_kind = 'organisation' and {Earlier}", Str, Str, Case, Str);
 
     /// <summary>What else waits at a step with somebody, the oldest first.</summary>
     public static readonly Statement ReadWaiting = new(
         $"""
-        select c.id, c.number, c.subject_name, c.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join cases c on c.id = a.case_id
+        select c.id, c.number, c.subject_name, c.organisation from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
         where a.person = $1 and a.box in ('mine', 'queue') and w.state = 'open' and w.step = $3 and w.{ByClass.Open} and c.procedure = $2 and c.status = 'running' and c.id <> $4
         order by c.opened_at, c.number limit 200
         """, Int, Str, Str, Case);
@@ -196,7 +196,7 @@ internal static class StepStatements
     public static readonly Statement ReadRecordsOfPlace = new($"select r.id, r.valid_from, r.valid_to, r.data, r.state from records r where r.organisation = $1 {Noted.Replace("{0}", "organisation", StringComparison.Ordinal)}", Int, Str);
 
     /// <summary>The open cases about somebody of which only their circle knows.</summary>
-    public static readonly Statement ReadRestricted = new($"select id from cases where subject_person = $1 and {ByClass.NeedToKnow} and closed_at is null", Int);
+    public static readonly Statement ReadRestricted = new($"select id from {CaseRows.ForSystem} where subject_person = $1 and {ByClass.NeedToKnow} and closed_at is null", Int);
 
     public static readonly Statement ReadRecordNumber = new("select 1 from records where kind = $1 and number = $3 and state is null and person <> $2 limit 1", Str, Int, Str);
 

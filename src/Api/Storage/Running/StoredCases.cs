@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Database;
 using Procedures.Definitions;
 using Procedures.Running;
@@ -18,10 +19,10 @@ internal static class StoredCases
     /// <summary>Up to an entry.</summary>
     public static readonly Statement ReadEntries = new($"select {Entries.Columns} from case_events where case_id = $1 and number <= $2 order by number", Case, Int);
 
-    private static readonly ManyStatement ReadStates = new($"select id, {Of("cases")}, version from cases where id in ($keys)", Case);
+    private static readonly ManyStatement ReadStates = new($"select id, {Of("cases")}, version from {CaseRows.ForSystem} where id in ($keys)", Case);
     private static readonly ManyStatement ReadHistories = new($"select {Entries.Columns}, case_id from case_events where case_id in ($keys) order by case_id, number", Case);
     private static readonly ManyStatement ReadOutlines = new(
-        "select procedure, definition_version, number, organisation, subject_kind, subject_person, subject_name, class, status, outcome, opened_at, closed_at, version, id from cases where id in ($keys)", Case);
+        $"select procedure, definition_version, number, organisation, subject_kind, subject_person, subject_name, class, status, outcome, opened_at, closed_at, version, id from {CaseRows.ForSystem} where id in ($keys)", Case);
 
     /// <summary>Where a statement reads the state of a case, for <see cref="StateOf"/>.</summary>
     /// <param name="cases">what the statement calls the table</param>

@@ -12,7 +12,6 @@ namespace Procedures.Api.Storage.Schema;
 /// </summary>
 internal abstract class ProceduresDb(DbContextOptions options) : DbContext(options)
 {
-    public DbSet<CaseRow> Cases => Set<CaseRow>();
     public DbSet<CaseEventRow> CaseEvents => Set<CaseEventRow>();
     public DbSet<WorkItemRow> WorkItems => Set<WorkItemRow>();
     public DbSet<WorkItemAssigneeRow> WorkItemAssignees => Set<WorkItemAssigneeRow>();

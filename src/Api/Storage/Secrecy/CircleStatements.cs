@@ -13,7 +13,7 @@ internal static class CircleStatements
     /// nobody has given. What exists may still show itself in part.
     /// </summary>
     public static readonly string Exists = $"""
-        exists (select 1 from cases c where c.id = $1 and (c.{ByClass.Open} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
+        exists (select 1 from {CaseRows.ForViewer} c where c.id = $1 and (c.{ByClass.Open} or exists (select 1 from work_item_assignees a where a.case_id = c.id and a.person = $2)
         or exists (select 1 from circle k where k.case_id = c.id and k.part <> 'involved' and k.since <= $4 and (k.until is null or k.until > $4) and (k.person = $2 or (k.person is null and $3 like '%|' || k.organisation || '|%')))))
         """;
 

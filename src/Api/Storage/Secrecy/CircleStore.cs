@@ -18,7 +18,7 @@ public sealed class CircleStore(IDatabase database)
 {
     private static readonly Statement ReadKnowers = new("""select number, person, name, role, organisation, part, step, since, until, why, "by" from circle where case_id = $1 order by since desc, number""", Case);
     private static readonly Statement ReadPosts = new($"select role, organisation from circle where case_id = $1 and since <= $2 and (until is null or until > $2) and part not in ('{Knower.Asked}', '{Knower.Involved}')", Case, Long);
-    private static readonly Statement ReadPath = new("select unit_path from cases where id = $1 and status in ('running', 'suspended')", Case);
+    private static readonly Statement ReadPath = new($"select unit_path from {CaseRows.ForSystem} where id = $1 and status in ('running', 'suspended')", Case);
     private static readonly Statement ReadLooks = new(
         "select person, first_at, last_at, times, hour from looks where case_id = $1 and hour <= $2 and (hour < $2 or person > $3) order by hour desc, person limit $4", Case, Long, Int, Int);
 

@@ -13,7 +13,7 @@ public sealed class RestrictedFaultStore(IDatabase database, SettingStore settin
 {
     internal const string Key = "repair/";
 
-    private static readonly Statement ReadFaulty = new($"select id from cases where faults > 0 and status in ('running', 'suspended') and {ByClass.NeedToKnow}");
+    private static readonly Statement ReadFaulty = new($"select id from {CaseRows.ForSystem} where faults > 0 and status in ('running', 'suspended') and {ByClass.NeedToKnow}");
     private static readonly Statement Forget = new("delete from settings where name = $1", Str);
 
     /// <summary>In the order of their marks, which is none.</summary>

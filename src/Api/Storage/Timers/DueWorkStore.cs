@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Database;
@@ -24,7 +25,7 @@ public sealed class DueWorkStore
         (select max(n.id) from member_rows n where n.person = p.id and n.valid_from <= $3 and (n.valid_to is null or n.valid_to >= $3)) where p.id > $1
         """;
 
-    private const string Members = $"{Everybody} and not exists (select 1 from cases c where c.subject_person = p.id and c.procedure = $2 and c.status in ('running', 'suspended'))";
+    private const string Members = $"{Everybody} and not exists (select 1 from {CaseRows.ForSystem} c where c.subject_person = p.id and c.procedure = $2 and c.status in ('running', 'suspended'))";
 
     // for a period it does not matter what else is open; the second parameter has the same place in all of them
     private static readonly Statement ReadEverybody = new($"{Everybody} and $2 = '' order by p.id limit {Page}", Int, Str, Day);
@@ -35,7 +36,7 @@ public sealed class DueWorkStore
 
     private static readonly Statement ReadMembersInState = new($"{Members} and p.state = $4 order by p.id limit {Page}", Int, Str, Day, Str);
 
-    private static readonly Statement ReadCasesOf = new("select id from cases where subject_person = $1 and procedure = $2", Int, Str);
+    private static readonly Statement ReadCasesOf = new($"select id from {CaseRows.ForSystem} where subject_person = $1 and procedure = $2", Int, Str);
 
     private static readonly Statement ReadEntry = new($"select {Entries.Columns} from case_events where case_id = $1 and number = $2", Case, Int);
 

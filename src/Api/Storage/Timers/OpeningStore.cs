@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
@@ -11,7 +12,7 @@ namespace Procedures.Api.Storage.Timers;
 /// <summary>What the morning's openings read of a whole province at once.</summary>
 public sealed class OpeningStore(IDatabase database)
 {
-    private static readonly Statement ReadPeriod = new("select unit_path, subject_person from cases where procedure = $1 and period = $2", Str, Str);
+    private static readonly Statement ReadPeriod = new($"select unit_path, subject_person from {CaseRows.ForSystem} where procedure = $1 and period = $2", Str, Str);
 
     private static readonly Statement ReadNoted = new(
         """

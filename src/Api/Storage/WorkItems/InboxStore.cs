@@ -28,7 +28,7 @@ public sealed class InboxStore(IDatabase database)
 
     // what waits for others: open items of cases in which he has done something, without those that are his own; of secret items only those he knows of
     private static readonly string WaitingRows = $"""
-        from work_items w join cases c on c.id = w.case_id
+        from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
         where w.state = 'open' and w.case_id in (select w.case_id from work_items w where w.done_by = $1 and {KeptDone})
         and not exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box in ('mine', 'queue'))
         and (w.{ByClass.Open} or exists (select 1 from work_item_assignees a join work_items s on s.case_id = a.case_id and s.item = a.item where a.case_id = w.case_id and a.person = $1 and {Kept} and s.{ByClass.NeedToKnow}))
@@ -44,7 +44,7 @@ public sealed class InboxStore(IDatabase database)
     private static readonly Statement Waiting = new($"select {Columns}, null, null, null {WaitingRows}", Int, Str);
     private static readonly Statement Done = new(
         $"""
-        select {Columns}, null, null, null from work_items w join cases c on c.id = w.case_id
+        select {Columns}, null, null, null from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
         where w.done_by = $1 and {KeptDone} and w.done_at <= $4 and (w.done_at < $4 or w.case_id > $5 or (w.case_id = $5 and w.item > $6))
         and {string.Join(" and ", Enumerable.Range(7, Words).Select(number => $"c.search like ${number} escape '\\'"))}
         order by w.done_at desc, w.case_id, w.item limit $3
@@ -54,7 +54,7 @@ public sealed class InboxStore(IDatabase database)
         $"select 1 from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {Kept} limit 1", Int, Str, Str);
 
     private static readonly Statement SubjectName = new(
-        "select c.subject_name from cases c where c.id = $1 and exists (select 1 from work_item_assignees a where a.case_id = $1 and a.person = $2)", Case, Int);
+        $"select c.subject_name from {CaseRows.ForViewer} c where c.id = $1 and exists (select 1 from work_item_assignees a where a.case_id = $1 and a.person = $2)", Case, Int);
 
     private static readonly ManyStatement CampaignNames = new($"select case_id, name from campaigns where case_id in ($keys) and {ByClass.Open} order by case_id, step", Case);
 
@@ -196,7 +196,7 @@ public sealed class InboxStore(IDatabase database)
 
     private static Statement Assigned(string which) => new(
         $"""
-        select {Columns}, a.role, a.how, {DraftAt} from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join cases c on c.id = a.case_id
+        select {Columns}, a.role, a.how, {DraftAt} from work_item_assignees a join work_items w on w.case_id = a.case_id and w.item = a.item join {CaseRows.ForViewer} c on c.id = a.case_id
         where a.person = $1 and {which} and {Kept}
         """, Int, Str);
 

@@ -1,3 +1,4 @@
+using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Database;
@@ -24,9 +25,9 @@ public sealed class ReroutingStore
     private static readonly Statement Remove = new("delete from reroutings where id = $1", Long);
     private static readonly Statement OfPerson = new($"select distinct case_id from work_item_assignees where person = $1 and {Current}", Int);
     private static readonly Statement OfPersonThrough = new($"select distinct case_id from work_item_assignees where person = $1 and {Current} and organisation = $2", Int, Int);
-    private static readonly Statement OnBehalf = new($"select distinct c.id from cases c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}", Str, Str);
-    private static readonly Statement Open = new($"select c.id from cases c where {OpenBelow}", Str, Str);
-    private static readonly Statement AboutPerson = new("select id from cases where subject_person = $1 and status in ('running', 'suspended')", Int);
+    private static readonly Statement OnBehalf = new($"select distinct c.id from {CaseRows.ForSystem} c join work_item_assignees a on a.case_id = c.id where {OpenBelow} and a.how = 'on-behalf' and a.{Current}", Str, Str);
+    private static readonly Statement Open = new($"select c.id from {CaseRows.ForSystem} c where {OpenBelow}", Str, Str);
+    private static readonly Statement AboutPerson = new($"select id from {CaseRows.ForSystem} where subject_person = $1 and status in ('running', 'suspended')", Int);
     private static readonly Statement CellOf = new("select cell from persons where id = $1", Int);
 
     private readonly IDatabase database;

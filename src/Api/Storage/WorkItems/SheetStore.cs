@@ -40,7 +40,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
         $"""
         select w.item, {StoredCases.Of("c")}, d.data, d.version, d.at,
         (select max(s.class) from work_item_assignees b join work_items s on s.case_id = b.case_id and s.item = b.item where b.case_id = w.case_id and b.person = $1 and {InboxStore.KeptBy("b")}), w.case_id
-        from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join cases c on c.id = w.case_id
+        from work_items w join work_item_assignees a on a.case_id = w.case_id and a.item = w.item join {CaseRows.ForViewer} c on c.id = w.case_id
         left join drafts d on d.case_id = w.case_id and d.item = w.item and d.person = $1
         where w.sheet_group = $3 and w.state = 'open' and a.person = $1 and a.box in ('mine', 'queue') and {InboxStore.KeptBy("a")}
         """, Int, Str, Str);
@@ -49,7 +49,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
     private static readonly Statement Gone = new(
         $"""
         select w.step, w.version, w.state, w.done_by, w.opened_at, case when w.state = 'open' then {StoredCases.Of("c")} end, c.procedure, c.definition_version, c.number, c.organisation, c.subject_kind, c.subject_person, c.subject_name
-        from work_items w join cases c on c.id = w.case_id
+        from work_items w join {CaseRows.ForViewer} c on c.id = w.case_id
         where w.case_id = $3 and w.item = $4 and w.{ByClass.Open} and exists (select 1 from work_item_assignees a where a.case_id = w.case_id and a.item = w.item and a.person = $1 and a.box = 'past' and {InboxStore.KeptBy("a")})
         """, Int, Str, Case, Int);
 
@@ -80,7 +80,7 @@ public sealed class SheetStore(IDatabase database, ReferenceDataCache register)
 
     private static readonly Statement DoneInPeriod = new(
         $"""
-        select w.case_id, w.step, w.sheet_group from cases o join cases c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
+        select w.case_id, w.step, w.sheet_group from {CaseRows.ForSystem} o join {CaseRows.ForSystem} c on c.procedure = o.procedure and c.period = o.period join work_items w on w.case_id = c.id
         where o.id = $3 and c.unit_path >= $4 and c.unit_path < $5 and {OnAnyDay} and w.state = 'done' and w.{ByClass.Open}
         """, Str, Str, Case, Str, Str);
 

@@ -1,0 +1,107 @@
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
+using Procedures.Checks;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Own;
+using Procedures.Papers;
+using Procedures.Rules;
+using Procedures.Steps;
+using Procedures.Figures;
+
+namespace Procedures.Api.Storage.Rules;
+
+/// <summary>The versions of all procedures; each is read once, when it is first asked for. One that is switched off is known to who draws it, tries it and switches it on, and to nobody else.</summary>
+public sealed class DefinitionBook
+{
+    private static readonly ImmutableDictionary<string, SwitchOrder?> NoSwitches = ImmutableDictionary<string, SwitchOrder?>.Empty;
+
+    private readonly ImmutableDictionary<string, Lazy<Definition>> versions;
+    private readonly ImmutableDictionary<string, string> latest;
+    private readonly ImmutableDictionary<string, (string Procedure, int Version)> numbers;
+    private ILookup<string, (string Procedure, FigureFeed Feed)>? feeding;
+
+    public static readonly DefinitionBook Empty = new([]);
+
+    internal DefinitionBook(IEnumerable<(string VersionId, string Procedure, int Version, bool Published, Lazy<Definition> Definition)> rows, ImmutableDictionary<string, SwitchOrder?>? switches = null)
+    {
+        Switches = switches ?? NoSwitches;
+        var all = rows.ToArray();
+        versions = all.ToImmutableDictionary(row => row.VersionId, row => row.Definition);
+        numbers = all.ToImmutableDictionary(row => row.VersionId, row => (row.Procedure, row.Version));
+        latest = all.Where(row => row.Published).GroupBy(row => row.Procedure).ToImmutableDictionary(group => group.Key, group => group.MaxBy(row => row.Version).VersionId);
+    }
+
+    private DefinitionBook(
+        ImmutableDictionary<string, Lazy<Definition>> versions, ImmutableDictionary<string, string> latest, ImmutableDictionary<string, (string Procedure, int Version)> numbers, ImmutableDictionary<string, SwitchOrder?> switches) =>
+        (this.versions, this.latest, this.numbers, Switches) = (versions, latest, numbers, switches);
+
+    /// <summary>The book as it would be if these versions were published too.</summary>
+    internal DefinitionBook With(IEnumerable<Definition> added)
+    {
+        var allVersions = versions.ToBuilder();
+        var allLatest = latest.ToBuilder();
+        var allNumbers = numbers.ToBuilder();
+        foreach (var definition in added)
+        {
+            allVersions[definition.VersionId] = new(definition);
+            allNumbers[definition.VersionId] = (definition.Id, definition.Version);
+            var isNewest = !allLatest.TryGetValue(definition.Id, out var before) || allVersions[before].Value.Version < definition.Version;
+            if (isNewest) allLatest[definition.Id] = definition.VersionId;
+        }
+        return new(allVersions.ToImmutable(), allLatest.ToImmutable(), allNumbers.ToImmutable(), Switches);
+    }
+
+    /// <summary>Procedures that an order switches on, by id; null: it has not come yet.</summary>
+    public ImmutableDictionary<string, SwitchOrder?> Switches { get; }
+
+    public bool IsOff(string procedure) => Switches.TryGetValue(procedure, out var order) && order is null;
+
+    /// <summary>The latest published version of each procedure that can be begun, by id.</summary>
+    public IEnumerable<Definition> Published => In(latest.Where(pair => !IsOff(pair.Key)));
+
+    /// <summary>With which version a new case of the procedure begins; null: none can be opened.</summary>
+    public Definition? Latest(string procedure) => IsOff(procedure) ? null : LatestDrawn(procedure);
+
+    /// <summary>The same with those that are switched off: what checks, trials and stories look at.</summary>
+    public IEnumerable<Definition> Drawn => In(latest);
+
+    /// <summary>As <see cref="Latest"/>, also of a procedure that is switched off.</summary>
+    public Definition? LatestDrawn(string procedure) => latest.TryGetValue(procedure, out var version) ? versions[version].Value : Within(procedure, LatestDrawn) ?? Within(procedure, Find);
+
+    /// <summary>The small procedure that a step of another one draws: "consultation~ask" of the latest version, "consultation-1~ask" of that one.</summary>
+    private static Definition? Within(string id, Func<string, Definition?> of) => id.IndexOf(ProcedureHead.Within, StringComparison.Ordinal) is > 0 and var at
+        && of(id[..at])?.Nodes.GetValueOrDefault(id[(at + 1)..])?.Campaign?.Opens is [{ Drawn: { } drawn }] ? drawn : null;
+
+    private IEnumerable<Definition> In(IEnumerable<KeyValuePair<string, string>> some) => some.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => versions[pair.Value].Value);
+
+    /// <summary>Every version that was ever published: cases may still run on it.</summary>
+    internal IEnumerable<Definition> All => versions.Values.Select(version => version.Value);
+
+    public Definition? Find(string versionId) => versions.TryGetValue(versionId, out var found) ? found.Value : Within(versionId, Find);
+
+    /// <summary>Whether it is here; does not read it.</summary>
+    public bool Has(string versionId) => versions.ContainsKey(versionId);
+
+    internal Lazy<Definition>? Known(string versionId) => versions.GetValueOrDefault(versionId);
+
+    /// <summary>The procedures that feed a figure. One that is no longer in use is among them, because its cases still count.</summary>
+    /// <param name="figure">one of <see cref="FigureFeed.All"/></param>
+    public IEnumerable<(string Procedure, FigureFeed Feed)> Feeds(string figure) => (feeding ??= FindFeeds().ToLookup(found => found.Feed.Figure))[figure];
+
+    public string[] ProceduresFeeding(string figure) => [.. Feeds(figure).Select(found => found.Procedure)];
+
+    private IEnumerable<(string Procedure, FigureFeed Feed)> FindFeeds()
+    {
+        foreach (var procedure in numbers.GroupBy(version => version.Value.Procedure).OrderBy(procedure => procedure.Key, StringComparer.Ordinal))
+        {
+            var newestFirst = procedure.OrderByDescending(version => version.Value.Version).Select(version => versions[version.Key].Value);
+            if (FigureFeed.Of(newestFirst) is { } feed) yield return (procedure.Key, feed);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
+using Procedures.Checks;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Own;
+using Procedures.Papers;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Api.Storage.Rules;
+
+/// <summary>What every step looks at and few steps change, held in memory: immutable, replaced as a whole.</summary>
+/// <param name="Version">of the row that every step reads; when it has moved, this is read again</param>
+public sealed record ReferenceData(
+    long Version, OrganisationDirectory Directory, Calendars Calendars, RuleBook Rules, CompetenceTable Competence, DefinitionBook Definitions, string? Province)
+{
+    /// <summary>What the office entered over what comes with the program; <see cref="Rules"/> and <see cref="Competence"/> are both together.</summary>
+    public OwnLayer Own { get; init; } = OwnLayer.Empty;
+
+    /// <summary>What comes with the program.</summary>
+    public Shipped Shipped { get; init; } = Shipped.None;
+
+    /// <summary>The register as it would be with more entries of the office.</summary>
+    public ReferenceData With(params IEnumerable<OwnEntry> entries)
+    {
+        var own = Own.With(entries);
+        return this with { Own = own, Rules = Shipped.Rules.Over(own), Competence = Shipped.Competence.Over(own), Directory = Directory.Knowing(PostBook.Shipped.Over(own)) };
+    }
+
+    /// <summary>What a kind of content looks at.</summary>
+    public OwnLook Look(DateOnly today) => new(Shipped, Own, Rules, Competence, today) { Directory = Directory, Drawn = Definitions.Published };
+
+    /// <summary>What a template of papers is called; null: there is none.</summary>
+    internal Text? TemplateName(string name) => OwnKinds.Find(TemplateKind.Kind) is { } kind && OwnThing.Find(kind, name, Shipped, Own) is { } thing ? kind.NameOf(name, thing.Laid[^1].Content) : null;
+
+    /// <summary>The working days of an organisation as it hangs in the tree on a day.</summary>
+    public WorkingCalendar CalendarOf(OrganisationId organisation, DateOnly on) => Calendars.Of(organisation, Directory, on);
+
+    public Procedures.Running.Facts Facts() => new(Directory, Competence, Rules, Calendars, Province) { Drawings = Definitions.Find, LatestDrawing = Definitions.Latest };
+}

@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using Procedures.Api.Storage.Access;
+using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Designing;
+using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Setup;
+using Procedures.Checks;
+using Procedures.Deadlines;
+using Procedures.Definitions;
+using Procedures.Organisations;
+using Procedures.Own;
+using Procedures.Papers;
+using Procedures.Rules;
+using Procedures.Steps;
+
+namespace Procedures.Api.Storage.Rules;
+
+/// <summary>Rules, competence, templates and calendars come with the program; what the office entered stands over them.</summary>
+/// <param name="Folder">the folder "workflows" beside the program</param>
+/// <param name="Province">whose rule values beat the country's</param>
+public sealed record ShippedFiles(string Folder, string? Province)
+{
+    private static readonly string[] MayBeWrittenOver = ["rules", "templates", "posts", "mails"];
+
+    /// <summary>What an office may write over.</summary>
+    public Shipped Shipped { get; } = new(MayBeWrittenOver.Select(name => Path.Combine(Folder, name)).Where(Directory.Exists).SelectMany(Directory.EnumerateFiles)
+        .ToDictionary(file => $"{Path.GetFileName(Path.GetDirectoryName(file))}/{Path.GetFileName(file)}", File.ReadAllText));
+
+    public WorkingCalendar Calendar { get; } = WorkingCalendar.Load(Directory.EnumerateFiles(Path.Combine(Folder, "calendars"), "*.json").Order(StringComparer.Ordinal).Select(File.ReadAllText));
+}

@@ -1,0 +1,17 @@
+namespace Procedures.Api.Storage.Secrecy;
+
+/// <summary>
+/// The table of cases, by whom it is read for. SQL names the table only through one of these: <c>from {CaseRows.ForAnybody} c</c>.
+/// A test fails on every other mention. Queries of EF Core go through <see cref="Gate"/>.
+/// </summary>
+internal static class CaseRows
+{
+    /// <summary>For counts, figures and lists that anybody with reach may see. Need-to-know cases are not there.</summary>
+    public static readonly string ForAnybody = $"(select * from cases where {ByClass.Open})";
+
+    /// <summary>For one person. The statement ties every row to that person: by their work, or by <see cref="CircleStatements.Exists"/>.</summary>
+    public const string ForViewer = "cases";
+
+    /// <summary>For the engine, jobs, backups and checks. Every case is there, so a caller shows nothing that it has not asked the gate about.</summary>
+    public const string ForSystem = "cases";
+}

@@ -1,0 +1,32 @@
+using Procedures.Definitions;
+using Procedures.Figures;
+using Procedures.Steps;
+
+namespace Procedures.Checks;
+
+/// <summary>A drawing feeds a figure that does not exist, or counts by an outcome that it does not have. The figure would silently be wrong.</summary>
+internal sealed class UnknownFeed : DefinitionCheck
+{
+    public override string Id => "unknown-feed";
+
+    public override IEnumerable<DefinitionProblem> Find(Drawing drawing)
+    {
+        if (drawing.Definition.Feeds is not { } feed) yield break;
+        if (FigureFeed.All.All(figure => figure.Id != feed.Figure))
+            yield return Error(null, "feeds.figure", $"Không có số liệu “{feed.Figure}”.", $"There is no figure “{feed.Figure}”.");
+
+        var nodes = drawing.Definition.Nodes.Values;
+        var outcomes = drawing.Steps.SelectMany(step => step.Outcomes).Select(outcome => outcome.Id);
+        var resultsOfSubCases = nodes.SelectMany(node => node.Campaign?.Results ?? []).Select(result => result.Id);
+        if (feed.Counts is { } counted && !outcomes.Concat(resultsOfSubCases).Contains(counted))
+            yield return NoSuchOutcome("feeds.counts", counted);
+        if (feed.LeavesOut is { } leftOut && nodes.OfType<FinishNode>().All(finish => finish.Result != leftOut))
+            yield return NoSuchOutcome("feeds.leavesOut", leftOut);
+    }
+
+    private DefinitionProblem NoSuchOutcome(string path, string outcome) => Error(
+        null,
+        path,
+        $"Số liệu tính theo kết quả “{outcome}”, nhưng quy trình không có kết quả này.",
+        $"The figure counts by the outcome “{outcome}”, which the procedure does not have.");
+}

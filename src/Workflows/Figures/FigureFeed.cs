@@ -1,0 +1,57 @@
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Definitions;
+
+namespace Procedures.Figures;
+
+/// <summary>Which figure the cases of a procedure feed: <c>"feeds"</c> in a drawing. See docs/figures.md.</summary>
+/// <param name="Figure">one of <see cref="All"/></param>
+/// <param name="Counts">of proposals: the outcome of a step that answers one. Of tasks: the result of those that were finished in time.</param>
+/// <param name="LeavesOut">of proposals: the result of a case that is no proposal after all</param>
+public sealed record FigureFeed(string Figure, string? Counts = null, string? LeavesOut = null)
+{
+    public const string Admissions = "admissions";
+    public const string RegularMeetings = "regular-meetings";
+    public const string ThematicMeetings = "thematic-meetings";
+    public const string Congresses = "congresses";
+    public const string Proposals = "proposals";
+    public const string Tasks = "tasks";
+    public const string Informed = "informed";
+    public const string Transfers = "transfers";
+
+    /// <summary>The figures that cases can feed.</summary>
+    public static readonly ImmutableArray<(string Id, Text Name)> All =
+    [
+        (Admissions, new("Đảng viên mới kết nạp", "New members")),
+        (RegularMeetings, new("Sinh hoạt chi bộ hằng tháng", "Monthly meetings of cells")),
+        (ThematicMeetings, new("Sinh hoạt chuyên đề hằng quý", "Quarterly thematic meetings")),
+        (Congresses, new("Đại hội chi bộ", "Congresses of cells")),
+        (Proposals, new("Kiến nghị của cơ sở đã trả lời", "Answered proposals")),
+        (Tasks, new("Nhiệm vụ theo chương trình công tác", "Tasks of work programmes")),
+        (Informed, new("Đảng viên đã được quán triệt", "Members who have heard a text")),
+        (Transfers, new("Chuyển sinh hoạt đảng quá hạn", "Late transfers")),
+    ];
+
+    private static readonly Lazy<FrozenDictionary<string, FigureFeed>> Earlier = new(ReadEarlier);
+
+    /// <summary>What a procedure feeds. Its newest version says so.</summary>
+    /// <remarks>Drawings that were stored before "feeds" existed feed what earlier-feeds.json says, until one of their versions names a figure.</remarks>
+    /// <param name="newestFirst">its published versions; older ones are read only where the newest names no figure</param>
+    public static FigureFeed? Of(IEnumerable<Definition> newestFirst)
+    {
+        if (newestFirst.FirstOrDefault() is not { } newest) return null;
+        if (newest.Feeds is { } named) return named;
+        if (!Earlier.Value.TryGetValue(newest.Id, out var earlier)) return null;
+        return newestFirst.Any(version => version.Feeds is not null) ? null : earlier;
+    }
+
+    internal static FigureFeed? Read(Source source) =>
+        source["figure"].Text is { Length: > 0 } figure ? new(figure, source["counts"].Text, source["leavesOut"].Text) : null;
+
+    private static FrozenDictionary<string, FigureFeed> ReadEarlier()
+    {
+        using var file = typeof(FigureFeed).Assembly.GetManifestResourceStream("earlier-feeds.json")!;
+        return JsonSerializer.Deserialize<Dictionary<string, FigureFeed>>(file, JsonSerializerOptions.Web)!.ToFrozenDictionary();
+    }
+}
