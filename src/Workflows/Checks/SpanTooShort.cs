@@ -20,7 +20,9 @@ internal sealed class SpanTooShort : DefinitionCheck
     {
         foreach (var (index, span) in drawing.Definition.Spans.Index())
         {
-            if (span.StartsAt is not { } start || !drawing.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty || WorkingDaysOf(drawing, span.Rule) is not { } allowed || allowed <= 0) continue;
+            if (span.StartsAt is not { } start || !drawing.Definition.Nodes.ContainsKey(start) || span.Until.IsEmpty) continue;
+            var allowed = WorkingDaysOf(drawing, span.Rule) ?? 0;
+            if (allowed <= 0) continue;
             var left = MostSteps;
             var sum = Longest(drawing, span, start, new Passed([start], []), ref left) ?? 0;
             if (sum > allowed)
@@ -35,20 +37,34 @@ internal sealed class SpanTooShort : DefinitionCheck
     private static decimal? Longest(Drawing drawing, Span span, string node, Passed passed, ref int left)
     {
         if (--left < 0) return null;
-        var definition = drawing.Definition;
-        var ports = definition[node] is HumanStep { Outcomes: [var first, ..] } ? [first.Id] : definition[node].Ports;
         decimal? longest = null;
-        foreach (var to in ports.SelectMany(port => definition.Map.From(node, port)).Select(line => line.To).Where(to => !passed.Steps.Contains(to)).ToArray())
+        var ahead = NextOnStraightWay(drawing.Definition, node).Where(next => !passed.Steps.Contains(next));
+        foreach (var next in ahead)
         {
-            // Statutory deadlines inside a span are deadlines of their own; the internal ones divide it.
-            var own = definition[to] is HumanStep { Deadline: { Statutory: false } deadline } && !span.Without.Contains(to) ? deadline : null;
-            var rule = own?.Rule is { } id && !passed.Rules.Contains(id) ? id : null;
-            var now = new Passed(passed.Steps.Add(to), rule is null ? passed.Rules : passed.Rules.Add(rule));
-            var rest = span.Until.Contains(to) ? 0 : Longest(drawing, span, to, now, ref left);
-            if (rest is { } more && (WorkingDaysOf(drawing, rule) ?? own?.Lasts.Select(one => WorkingDays.Of(one.Length)).DefaultIfEmpty().Max() ?? 0) + more is var sum && (longest is null || sum > longest)) longest = sum;
+            var deadline = InternalDeadline(drawing.Definition, span, next);
+            var newRule = deadline?.Rule is { } id && !passed.Rules.Contains(id) ? id : null;
+            var passedNext = new Passed(passed.Steps.Add(next), newRule is null ? passed.Rules : passed.Rules.Add(newRule));
+            var daysAfter = span.Until.Contains(next) ? 0 : Longest(drawing, span, next, passedNext, ref left);
+            if (daysAfter is null) continue;
+
+            var daysOfStep = WorkingDaysOf(drawing, newRule) ?? LongestTypedLength(deadline);
+            var sum = daysOfStep + daysAfter.Value;
+            longest = Math.Max(longest ?? sum, sum);
         }
         return longest;
     }
+
+    private static IEnumerable<string> NextOnStraightWay(Definition definition, string node)
+    {
+        var ports = definition[node] is HumanStep { Outcomes: [var first, ..] } ? [first.Id] : definition[node].Ports;
+        return ports.SelectMany(port => definition.Map.From(node, port)).Select(line => line.To);
+    }
+
+    /// <summary>Only internal deadlines divide a span. A statutory deadline inside it stands by itself.</summary>
+    private static StepDeadline? InternalDeadline(Definition definition, Span span, string node) =>
+        definition[node] is HumanStep { Deadline: { Statutory: false } deadline } && !span.Without.Contains(node) ? deadline : null;
+
+    private static decimal LongestTypedLength(StepDeadline? deadline) => deadline?.Lasts.Select(typed => WorkingDays.Of(typed.Length)).DefaultIfEmpty().Max() ?? 0;
 
     private static decimal? WorkingDaysOf(Drawing drawing, string? rule) => drawing.Facts.Rule(rule)?.Content is DurationRule { Duration: var duration } ? WorkingDays.Of(duration) : null;
 

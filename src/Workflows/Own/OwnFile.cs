@@ -24,39 +24,58 @@ public static class OwnFile
         Confidence State = Confidence.Assumed, string Reason = "", [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] JsonElement? Content = null);
 
     /// <summary>All entries that no later one replaced.</summary>
-    public static string Write(OwnLayer layer, string office, DateOnly today) => JsonSerializer.Serialize(
-        new Pack(Format, office, today, [.. layer.Entries.Where(entry => layer.Standing(entry.Kind, entry.Key).Any(one => one.Number == entry.Number)).Select(one => new Entry(one.Kind, one.Key, one.From, one.To, one.Basis, one.State, one.Reason, one.Content))]), Json);
+    public static string Write(OwnLayer layer, string office, DateOnly today)
+    {
+        var standing = layer.Entries.Where(entry => layer.Standing(entry.Kind, entry.Key).Any(other => other.Number == entry.Number));
+        var entries = standing.Select(entry => new Entry(entry.Kind, entry.Key, entry.From, entry.To, entry.Basis, entry.State, entry.Reason, entry.Content));
+        return JsonSerializer.Serialize(new Pack(Format, office, today, [.. entries]), Json);
+    }
 
     /// <summary>What a file would bring; what stands here as it is there is marked as known.</summary>
     /// <exception cref="FormatException">It is no file of rules.</exception>
     public static ImmutableArray<OwnProposal> Read(string name, string text, OwnLook look)
     {
-        JsonElement root;
+        if (ReadPack(name, text) is { } pack) return [.. pack.Entries.Select(entry => Judge(ProposalOf(entry), look))];
+        foreach (var kind in OwnKinds.All)
+        {
+            if (kind.ReadFile(name, text) is not { } things) continue;
+            var inOrder = things.OrderBy(thing => thing.Key, StringComparer.Ordinal);
+            return [.. inOrder.SelectMany(thing => ByHand(kind, thing.Key, thing.Value, look))];
+        }
+        throw new FormatException("no kind of content reads this file");
+    }
+
+    /// <summary>Null: the file is not one that <see cref="Write"/> made.</summary>
+    private static Pack? ReadPack(string name, string text)
+    {
+        if (!name.EndsWith(".json", StringComparison.OrdinalIgnoreCase)) return null;
         try
         {
-            root = name.EndsWith(".json", StringComparison.OrdinalIgnoreCase) ? JsonElement.Parse(text) : default;
-            if (root.ValueKind == JsonValueKind.Object && root.TryGetProperty("entries", out _))
-                return root.Deserialize<Pack>(Json) is { FormatVersion: Format } pack
-                    ? [.. pack.Entries.Select(one => Judge(new(one.Kind, one.Key, one.From, one.To, one.Content) { Basis = one.Basis, State = one.State, Reason = one.Reason }, look))]
-                    : throw new FormatException("the file is of another format");
+            var root = JsonElement.Parse(text);
+            if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty("entries", out _)) return null;
+            var pack = root.Deserialize<Pack>(Json);
+            return pack?.FormatVersion == Format ? pack : throw new FormatException("the file is of another format");
         }
         catch (JsonException wrong)
         {
             throw new FormatException(wrong.Message, wrong);
         }
-        foreach (var kind in OwnKinds.All)
-            if (kind.ReadFile(name, text) is { } things)
-                return [.. things.OrderBy(thing => thing.Key, StringComparer.Ordinal).SelectMany(thing => ByHand(kind, thing.Key, thing.Value, look))];
-        throw new FormatException("no kind of content reads this file");
     }
+
+    private static OwnProposal ProposalOf(Entry entry) => new(entry.Kind, entry.Key, entry.From, entry.To, entry.Content) { Basis = entry.Basis, State = entry.State, Reason = entry.Reason };
 
     /// <summary>What was changed in a file that came with the program: the stretches that are not as delivered.</summary>
     private static IEnumerable<OwnProposal> ByHand(OwnKind kind, string key, ImmutableArray<Stretch> written, OwnLook look)
     {
         var delivered = look.Shipped.Of(kind).GetValueOrDefault(key, []);
-        foreach (var one in written.Select(one => one.From is null && delivered is [var only] ? one with { Content = Completed(one.Content, only.Content) } : one))
-            if (!delivered.Any(other => other.From == one.From && other.State == one.State && other.Basis == one.Basis && JsonElement.DeepEquals(other.Content, one.Content)))
-                yield return Judge(new(kind.Id, key, one.From ?? look.Today, one.To, one.Content) { Basis = one.Basis, State = one.State }, look);
+        foreach (var stretch in written)
+        {
+            var content = stretch.From is null && delivered is [var only] ? Completed(stretch.Content, only.Content) : stretch.Content;
+            var isAsDelivered = delivered.Any(other => other.From == stretch.From && other.State == stretch.State && other.Basis == stretch.Basis && JsonElement.DeepEquals(other.Content, content));
+            if (isAsDelivered) continue;
+            var proposal = new OwnProposal(kind.Id, key, stretch.From ?? look.Today, stretch.To, content) { Basis = stretch.Basis, State = stretch.State };
+            yield return Judge(proposal, look);
+        }
     }
 
     /// <summary>A template's file holds its text alone; what it is called stays as delivered.</summary>
@@ -70,14 +89,22 @@ public static class OwnFile
 
     private static OwnProposal Judge(OwnProposal proposal, OwnLook look)
     {
-        if (OwnKinds.Find(proposal.Kind) is not { } kind) return proposal with { Fault = new($"Phiên bản này không có loại nội dung “{proposal.Kind}”.", $"This version has no kind of content “{proposal.Kind}”.") };
-        if (proposal.To < proposal.From) return proposal with { Fault = new("Ngày cuối ở trước ngày đầu.", "The last day is before the first.") };
-        if (proposal.Content is { } content && kind.Fault(proposal.Key, content, look) is { } fault) return proposal with { Fault = fault };
+        if (FaultOf(proposal, look) is { } fault) return proposal with { Fault = fault };
         var standing = look.Layer.Standing(proposal.Kind, proposal.Key).FirstOrDefault(entry => entry.From == proposal.From);
-        var (same, thing) = (standing is not null && standing.To == proposal.To && standing.Basis == proposal.Basis && standing.State == proposal.State && Same(standing.Content, proposal.Content), look.Find(kind, proposal.Key));
-        if (thing is null && proposal.Content is null) return proposal with { Fault = new("Ở đây không có mục này.", "There is no such thing here.") };
-        return proposal with { IsKnown = same, Replaces = same ? null : standing };
+        var isKnown = standing is not null && SaysTheSame(standing, proposal);
+        return proposal with { IsKnown = isKnown, Replaces = isKnown ? null : standing };
     }
+
+    private static Text? FaultOf(OwnProposal proposal, OwnLook look)
+    {
+        if (OwnKinds.Find(proposal.Kind) is not { } kind) return new Text($"Phiên bản này không có loại nội dung “{proposal.Kind}”.", $"This version has no kind of content “{proposal.Kind}”.");
+        if (proposal.To < proposal.From) return new Text("Ngày cuối ở trước ngày đầu.", "The last day is before the first.");
+        if (proposal.Content is { } content) return kind.Fault(proposal.Key, content, look);
+        return look.Find(kind, proposal.Key) is null ? new Text("Ở đây không có mục này.", "There is no such thing here.") : null;
+    }
+
+    private static bool SaysTheSame(OwnEntry entry, OwnProposal proposal) =>
+        entry.To == proposal.To && entry.Basis == proposal.Basis && entry.State == proposal.State && Same(entry.Content, proposal.Content);
 
     private static bool Same(JsonElement? a, JsonElement? b) => a is { } one && b is { } other ? JsonElement.DeepEquals(one, other) : a is null && b is null;
 }

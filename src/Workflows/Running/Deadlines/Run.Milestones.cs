@@ -4,13 +4,6 @@ using Procedures.Definitions;
 
 namespace Procedures.Running;
 
-/// <summary>A milestone of a running campaign has another day.</summary>
-/// <param name="Launch">what the campaign goes on with from now on</param>
-public sealed record MilestoneMoved(string Step, string Milestone, Text Label, DateOnly From, DateOnly To, string Reason, CampaignLaunched Launch) : CaseEvent
-{
-    public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
-}
-
 internal sealed partial class Run
 {
     /// <summary>Only days that stand in the campaign's plan can be moved: those of a sub-case are its own.</summary>

@@ -3,12 +3,6 @@ using Procedures.Steps;
 
 namespace Procedures.Running;
 
-/// <summary>Steps that were secret until now are as open as their case.</summary>
-public sealed record Disclosed(ImmutableArray<string> Steps) : CaseEvent
-{
-    public override CaseState ApplyTo(CaseState @case) => @case with { Disclosed = (@case.Disclosed ?? []).Union(Steps) };
-}
-
 internal sealed partial class Run
 {
     /// <summary>Opens what was drawn as secret until this step was done, or done with this outcome.</summary>

@@ -1,0 +1,15 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Procedures.Campaigns;
+using Procedures.Definitions;
+using Procedures.Organisations;
+
+namespace Procedures.Running;
+
+/// <summary>A case of another procedure is opened in the commit of this entry, with a number and people of its own.</summary>
+/// <param name="Step">the step or event that called for it</param>
+public sealed record OtherOpened(string Step, string Procedure, OrganisationId Organisation, Subject Subject, JsonElement Data) : CaseEvent
+{
+    // others have it among their work by now
+    public override CaseState ApplyTo(CaseState @case) => @case with { Last = null };
+}
