@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Procedures.Api.OfficeFiles.Imports;
 
 namespace Procedures.Benchmarks;
 

@@ -1,5 +1,3 @@
-using Procedures.Api.OfficeFiles.Imports;
-
 namespace Procedures.Benchmarks;
 
 /// <summary>A Markdown table on the console, row by row as the rows come.</summary>

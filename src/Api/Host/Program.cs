@@ -36,6 +36,11 @@ try
         Console.WriteLine(CommandLine.Usage);
         return 0;
     }
+    if (line.Command == CommandLine.Version)
+    {
+        Console.WriteLine(ProgramVersion.Describe());
+        return 0;
+    }
     var builder = WebApplication.CreateBuilder(line.Options);
     builder.AddHost();
     builder.Services.AddStorage(builder.Configuration);

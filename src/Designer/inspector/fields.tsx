@@ -64,15 +64,6 @@ export function NumberField({ label, help, edits, compact, min }: Control & { re
   );
 }
 
-export function DateField({ label, help, edits, compact }: Control) {
-  const { locked } = useFrame();
-  return (
-    <Field label={label} path={edits.path} {...rest(compact, help)}>
-      {({ id, describedBy }) => <input id={id} type="date" value={stringOf(edits.value)} readOnly={locked} aria-describedby={describedBy} onChange={(event) => edits.change(event.target.value || undefined)} />}
-    </Field>
-  );
-}
-
 /** Yes or no; a no is not kept. */
 export function CheckField({ label, help, edits }: Control) {
   const { locked, problems } = useFrame();

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import type { Json, JsonObject } from '../model/json';
-import { listOf, objectOf, objectsOf, stringOf, stringsOf, withValueAt } from '../model/json';
+import { objectOf, objectsOf, stringOf, stringsOf, withValueAt } from '../model/json';
 import type { Option } from '../model/kinds';
 import { foundBy, outcomesOf } from '../model/kinds';
 import { free, kebab, textOf } from '../model/text';
@@ -288,5 +288,3 @@ export function BasisField({ edits, label, help }: { readonly edits: Edits; read
     </>
   );
 }
-
-export const listLength = (value: Json | undefined): number => listOf(value).length;

@@ -1,17 +1,18 @@
-import type { CSSProperties, KeyboardEvent } from 'react';
+import type { CSSProperties, HTMLAttributes, KeyboardEvent, MouseEvent } from 'react';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useSession, useSessionState, useSurroundings, useWorkflow } from '../editor/context';
 import type { Found } from '../editor/problems';
-import { worstOf } from '../editor/problems';
-import { Icon } from '../icons/Icon';
-import { iconOf, isControl } from '../icons/kinds';
 import { disconnect } from '../model/edits';
-import { activityOf, labelOf, notesOf } from '../model/workflow';
-import { deadlineWords, doneBy } from '../words/describe';
-import { t, words } from '../words/say';
-import type { Row } from './rows';
-import { rowsOf } from './rows';
+import { t } from '../words/say';
+import { StepContent, WayContent } from './RowContent';
+import type { Row, StepRow, WayRow } from './rows';
+import { firstChildOf, parentOf, rowOfStep, rowsOf, visibleRows } from './rows';
 
+/** The row that has the focus, and the step that was chosen when it got the focus. */
+interface Focus {
+  readonly key: string;
+  readonly chosen: string | undefined;
+}
 
 export interface OutlineProps {
   readonly found: Found;
@@ -24,122 +25,114 @@ export interface OutlineProps {
 /** The same procedure as an indented list, equal to the canvas: everything can be done here with the keyboard, and a screen reader reads it in the order of the work. */
 export function Outline({ found, open, connect }: OutlineProps) {
   const session = useSession();
-  const { kinds, vocabulary } = useSurroundings();
+  const { kinds } = useSurroundings();
   const workflow = useWorkflow();
   const chosen = useSessionState((state) => state.chosen);
   const [closed, setClosed] = useState<ReadonlySet<string>>(new Set());
-  // the row that has the focus, and the step that was chosen then
-  const [at, setAt] = useState<{ readonly key: string; readonly chosen: string | undefined }>();
+  const [focus, setFocus] = useState<Focus>();
   const tree = useRef<HTMLUListElement>(null);
 
   const rows = useMemo(() => rowsOf(workflow, kinds), [workflow, kinds]);
-  const shown = useMemo(() => {
-    const list: Row[] = [];
-    let hiddenBelow = Infinity;
-    for (const row of rows) {
-      if (row.level > hiddenBelow) continue;
-      hiddenBelow = closed.has(row.key) && row.hasChildren ? row.level : Infinity;
-      list.push(row);
-    }
-    return list;
-  }, [rows, closed]);
+  const shown = useMemo(() => visibleRows(rows, closed), [rows, closed]);
 
-  // what is chosen elsewhere meanwhile is what the outline stands on
-  const one = chosen.length === 1 ? chosen[0] : undefined;
-  const current = (at?.chosen === one ? shown.find((row) => row.key === at?.key) : undefined) ?? shown.find((row) => row.kind === 'step' && row.id === chosen[0]) ?? shown[0];
+  // when a step is chosen elsewhere, the outline follows that choice
+  const onlyChosen = chosen.length === 1 ? chosen[0] : undefined;
+  const focused = focus?.chosen === onlyChosen ? shown.find((row) => row.key === focus?.key) : undefined;
+  const current = focused ?? rowOfStep(shown, chosen[0]) ?? shown[0];
 
   useEffect(() => {
-    if (one === undefined) return;
-    tree.current?.querySelector(`[data-row="${CSS.escape(one)}"]`)?.scrollIntoView({ block: 'nearest' });
-  }, [one]);
+    if (onlyChosen !== undefined) elementOf(tree.current, onlyChosen)?.scrollIntoView({ block: 'nearest' });
+  }, [onlyChosen]);
 
-  // what is stood on may be removed: then one stands on what took its place
-  const stood = useRef(false);
+  // when the focused row is removed, the row that takes its place gets the focus
+  const hadFocus = useRef(false);
   useEffect(() => {
-    if (stood.current && document.activeElement === document.body) tree.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+    if (hadFocus.current && document.activeElement === document.body) tree.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
   });
 
-  const go = (row: Row | undefined): void => {
+  const goTo = (row: Row | undefined): void => {
     if (row === undefined) return;
     const step = row.kind === 'step' ? row.id : row.from;
-    setAt({ key: row.key, chosen: step });
+    setFocus({ key: row.key, chosen: step });
     session.choose([step]);
-    requestAnimationFrame(() => tree.current?.querySelector<HTMLElement>(`[data-row="${CSS.escape(row.key)}"]`)?.focus());
+    requestAnimationFrame(() => elementOf(tree.current, row.key)?.focus());
   };
-  const toggle = (row: Row, close: boolean): void => setClosed((before) => { const next = new Set(before); if (close) next.add(row.key); else next.delete(row.key); return next; });
 
-  const keyed = (event: KeyboardEvent): void => {
-    const index = current === undefined ? -1 : shown.indexOf(current);
-    if (current === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-    switch (event.key) {
-      case 'ArrowDown': go(shown[index + 1]); break;
-      case 'ArrowUp': go(shown[index - 1]); break;
-      case 'Home': go(shown[0]); break;
-      case 'End': go(shown.at(-1)); break;
-      case 'ArrowRight':
-        if (current.hasChildren && closed.has(current.key)) toggle(current, false);
-        else go(shown[index + 1]?.level !== undefined && (shown[index + 1]?.level ?? 0) > current.level ? shown[index + 1] : undefined);
-        break;
-      case 'ArrowLeft':
-        if (current.hasChildren && !closed.has(current.key)) toggle(current, true);
-        else go(shown.slice(0, index).findLast((row) => row.level < current.level));
-        break;
-      case 'Enter': case ' ':
-        if (current.kind === 'step') open(current.id);
-        else if (current.to === undefined) connect(current.from, current.port.id);
-        else go(shown.find((row) => row.kind === 'step' && row.id === current.to));
-        break;
-      case 'Delete':
-        if (current.kind !== 'way' || current.to === undefined) return;
-        session.edit(disconnect(new Set([`${current.from}:${current.port.id}>${current.to}`])), t('Đã bỏ đường nối', 'Removed the line'));
-        break;
-      case 'c': case 'C':
-        if (current.kind !== 'way') return;
-        connect(current.from, current.port.id);
-        break;
-      default: return;
+  const expand = (row: Row): void => setClosed((before) => new Set([...before].filter((key) => key !== row.key)));
+  const collapse = (row: Row): void => setClosed((before) => new Set([...before, row.key]));
+
+  const activate = (row: Row): void => {
+    if (row.kind === 'step') open(row.id);
+    else if (row.to === undefined) connect(row.from, row.port.id);
+    else goTo(rowOfStep(shown, row.to));
+  };
+
+  const removeLine = (way: WayRow): void => {
+    const line = `${way.from}:${way.port.id}>${way.to}`;
+    session.edit(disconnect(new Set([line])), t('Đã bỏ đường nối', 'Removed the line'));
+  };
+
+  /** What a key does on a row; undefined when the outline leaves the key to the editor. */
+  const actionOf = (key: string, row: Row): (() => void) | undefined => {
+    const index = shown.indexOf(row);
+    const isClosed = closed.has(row.key);
+    switch (key) {
+      case 'ArrowDown': return () => goTo(shown[index + 1]);
+      case 'ArrowUp': return () => goTo(shown[index - 1]);
+      case 'Home': return () => goTo(shown[0]);
+      case 'End': return () => goTo(shown.at(-1));
+      case 'ArrowRight': return row.hasChildren && isClosed ? () => expand(row) : () => goTo(firstChildOf(shown, row));
+      case 'ArrowLeft': return row.hasChildren && !isClosed ? () => collapse(row) : () => goTo(parentOf(shown, row));
+      case 'Enter': case ' ': return () => activate(row);
+      case 'Delete': return row.kind === 'way' && row.to !== undefined ? () => removeLine(row) : undefined;
+      case 'c': case 'C': return row.kind === 'way' ? () => connect(row.from, row.port.id) : undefined;
+      default: return undefined;
     }
+  };
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (current === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    const action = actionOf(event.key, current);
+    if (action === undefined) return;
+    action();
     event.preventDefault();
     event.stopPropagation();
   };
 
-  const name = (id: string): string => { const activity = activityOf(workflow, id); return activity === undefined ? id : words(labelOf(activity)); };
-  const numbers = useMemo(() => new Map(rows.flatMap((row): [string, number][] => (row.kind === 'step' ? [[row.id, row.number]] : []))), [rows]);
+  const onStepClick = (event: MouseEvent, row: StepRow): void => {
+    const addsToChoice = event.ctrlKey || event.metaKey;
+    const next = addsToChoice ? [...new Set([...chosen, row.id])] : [row.id];
+    setFocus({ key: row.key, chosen: next.length === 1 ? row.id : undefined });
+    session.choose(next);
+  };
+
+  const attributesOf = (row: Row): HTMLAttributes<HTMLLIElement> => ({
+    role: 'treeitem',
+    'aria-level': row.level,
+    'aria-expanded': row.hasChildren ? !closed.has(row.key) : undefined,
+    style: { '--level': row.level } as CSSProperties,
+    tabIndex: row === current ? 0 : -1,
+    onFocus: () => setFocus({ key: row.key, chosen: onlyChosen }),
+    onDoubleClick: () => activate(row),
+  });
 
   return (
     <div className="outline">
-      <ul role="tree" aria-label={t('Dàn ý quy trình', 'Outline of the procedure')} ref={tree} onKeyDown={keyed} onFocus={() => { stood.current = true; }} onBlur={(event) => { if (event.relatedTarget !== null) stood.current = false; }}>
-        {shown.map((row) => {
-          const tab = row === current ? 0 : -1;
-          const shape = { 'aria-level': row.level, style: { '--level': row.level } as CSSProperties, tabIndex: tab, 'data-row': row.key, onFocus: () => setAt({ key: row.key, chosen: one }), ...(row.hasChildren ? { 'aria-expanded': !closed.has(row.key) } : {}) };
-          if (row.kind === 'way') {
-            const label = words(row.port.label) || row.port.id;
-            return (
-              <li key={row.key} role="treeitem" aria-selected={row === current && at?.key === row.key} className={`way ${row.to === undefined && row.port.needsLine ? 'open' : ''}`} {...shape} onClick={() => go(row)} onDoubleClick={() => { if (row.to === undefined) connect(row.from, row.port.id); else go(shown.find((each) => each.kind === 'step' && each.id === row.to)); }}>
-                <span className="port-words">{label}</span>
-                {row.to === undefined
-                  ? <span className="soft">{row.port.needsLine ? t('chưa nối đến bước nào', 'leads nowhere yet') : row.port.kind === 'overdue' ? '' : t('quay về bước trước', 'goes back')}</span>
-                  : row.hasChildren ? <span className="soft">→</span> : <span className="soft">→ {numbers.get(row.to)}. {name(row.to)}</span>}
-              </li>
-            );
-          }
-          const activity = activityOf(workflow, row.id);
-          if (activity === undefined) return null;
-          const kind = kinds.get(activity.type);
-          const problems = found.of.get(row.id) ?? [];
-          const who = isControl(activity.type) && activity.type !== 'Elsa.FlowDecision' ? '' : doneBy(activity, vocabulary, workflow, kinds);
-          const time = deadlineWords(activity['deadline'], vocabulary);
-          return (
-            <li key={row.key} role="treeitem" aria-selected={chosen.includes(row.id)} className={`step ${chosen.includes(row.id) ? 'chosen' : ''}`} {...shape}
-              onClick={(event) => { const next = event.ctrlKey || event.metaKey ? [...new Set([...chosen, row.id])] : [row.id]; setAt({ key: row.key, chosen: next.length === 1 ? row.id : undefined }); session.choose(next); }} onDoubleClick={() => open(row.id)}>
-              <span className="outline-number">{row.number}</span><Icon name={iconOf(kind)} size={16} />
-              <span className="outline-name">{name(row.id)}<small>{[kind === undefined ? t('loại chưa biết', 'unknown kind') : words(kind.name), who, time].filter(Boolean).join(' · ')}</small></span>
-              {notesOf(activity).length > 0 && <span className="card-mark"><Icon name="messageSquare" size={14} /><span className="unseen">{t(`${notesOf(activity).length} ghi chú`, `${notesOf(activity).length} comments`)}</span></span>}
-              {problems.length > 0 && <span className={`card-mark ${worstOf(problems) === 'error' ? 'late-ink' : 'soon-ink'}`}><Icon name="triangleAlert" size={14} />{problems.length}<span className="unseen"> {t('điểm cần xem', 'to look at')}</span></span>}
-            </li>
-          );
-        })}
+      <ul role="tree" aria-label={t('Dàn ý quy trình', 'Outline of the procedure')} ref={tree} onKeyDown={onKeyDown} onFocus={() => { hadFocus.current = true; }} onBlur={(event) => { if (event.relatedTarget !== null) hadFocus.current = false; }}>
+        {shown.map((row) => row.kind === 'way' ? (
+          <li key={row.key} data-row={row.key} {...attributesOf(row)} aria-selected={row === current && focus?.key === row.key} className={`way ${row.to === undefined && row.port.needsLine ? 'open' : ''}`} onClick={() => goTo(row)}>
+            <WayContent row={row} rows={rows} />
+          </li>
+        ) : (
+          <li key={row.key} data-row={row.key} {...attributesOf(row)} aria-selected={chosen.includes(row.id)} className={`step ${chosen.includes(row.id) ? 'chosen' : ''}`} onClick={(event) => onStepClick(event, row)}>
+            <StepContent row={row} found={found} />
+          </li>
+        ))}
       </ul>
     </div>
   );
+}
+
+function elementOf(tree: HTMLElement | null, rowKey: string): HTMLElement | null | undefined {
+  return tree?.querySelector<HTMLElement>(`[data-row="${CSS.escape(rowKey)}"]`);
 }

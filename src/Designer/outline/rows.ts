@@ -8,6 +8,34 @@ export type Row =
   | { readonly kind: 'step'; readonly key: string; readonly id: string; readonly level: number; readonly number: number; readonly hasChildren: boolean }
   | { readonly kind: 'way'; readonly key: string; readonly from: string; readonly port: Port; readonly to: string | undefined; readonly level: number; readonly hasChildren: boolean };
 
+export type StepRow = Extract<Row, { kind: 'step' }>;
+export type WayRow = Extract<Row, { kind: 'way' }>;
+
+/** The rows without those that stand below a closed one. */
+export function visibleRows(rows: readonly Row[], closed: ReadonlySet<string>): readonly Row[] {
+  const visible: Row[] = [];
+  let hiddenBelow = Infinity;
+  for (const row of rows) {
+    if (row.level > hiddenBelow) continue;
+    hiddenBelow = closed.has(row.key) && row.hasChildren ? row.level : Infinity;
+    visible.push(row);
+  }
+  return visible;
+}
+
+export function rowOfStep(rows: readonly Row[], id: string | undefined): StepRow | undefined {
+  return rows.find((row): row is StepRow => row.kind === 'step' && row.id === id);
+}
+
+export function firstChildOf(rows: readonly Row[], row: Row): Row | undefined {
+  const next = rows[rows.indexOf(row) + 1];
+  return next !== undefined && next.level > row.level ? next : undefined;
+}
+
+export function parentOf(rows: readonly Row[], row: Row): Row | undefined {
+  return rows.slice(0, rows.indexOf(row)).findLast((above) => above.level < row.level);
+}
+
 /**
  * The procedure as an indented list. The straight way stays on one level, read from top to bottom; every other way is a line of its own with what follows one level deeper.
  * A step stands once, where it is met first; later ways name it. Steps that nothing leads to come last.

@@ -1,10 +1,8 @@
-using Procedures.Api.Host.Access;
 using System.Net;
 using System.Web;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
-using Procedures.Api.Application.Shared;
-using Procedures.Api.Portal.Access;
+using Procedures.Api.Host.Access;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;

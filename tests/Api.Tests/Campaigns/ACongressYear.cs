@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Timers;
 using Procedures.Organisations;

@@ -2,7 +2,6 @@ using System.Globalization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.Host.Http;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;

@@ -4,7 +4,6 @@ using Procedures.Api.Application.Campaigns;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Portal.Campaigns;
 using Procedures.Api.Portal.Shared.Forms;
 using Procedures.Api.Portal.WorkItems.Inbox;

@@ -2,7 +2,6 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;

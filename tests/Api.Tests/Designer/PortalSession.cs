@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Mvc.Testing;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Designer;

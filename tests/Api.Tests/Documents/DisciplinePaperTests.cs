@@ -1,5 +1,3 @@
-using Procedures.Api.OfficeFiles.Imports;
-
 namespace Procedures.Api.Tests.Documents;
 
 /// <summary>Who is competent in discipline depends on the person and on the ballots; the papers follow the case.</summary>

@@ -3,7 +3,6 @@ using DocumentFormat.OpenXml;
 using DocumentFormat.OpenXml.Packaging;
 using DocumentFormat.OpenXml.Validation;
 using DocumentFormat.OpenXml.Wordprocessing;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.OfficeFiles.Word;
 
 namespace Procedures.Api.Tests.Documents;

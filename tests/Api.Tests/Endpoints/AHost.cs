@@ -1,7 +1,6 @@
 using System.Net.Http.Headers;
 using System.Text.Json;
 using Microsoft.AspNetCore.Mvc.Testing;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Endpoints;

@@ -39,6 +39,28 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         shared.Select(types => string.Join(" and ", types)).ShouldBeEmpty("rename the newer type");
     }
 
+    [Fact]
+    public async Task Every_operation_has_an_id_of_its_own_and_a_summary()
+    {
+        var operations = Operations(await ServedAsync()).ToList();
+
+        operations.Count.ShouldBeGreaterThan(150);
+        var undescribed = operations.Where(found => found.Operation["operationId"] is null || found.Operation["summary"] is null);
+        undescribed.Select(found => found.Route).ShouldBeEmpty("add .Describe(id, summary)");
+        operations.Select(found => (string?)found.Operation["operationId"]).ShouldBeUnique();
+    }
+
+    [Fact]
+    public async Task The_document_asks_for_a_bearer_token_except_where_none_is_needed()
+    {
+        var document = await ServedAsync();
+
+        ((string?)document["components"]!["securitySchemes"]!["bearer"]!["scheme"]).ShouldBe("bearer");
+        document["security"]!.ToJsonString().ShouldBe("""[{"bearer":[]}]""");
+        var anonymous = Operations(document).Where(found => found.Operation["security"]?.ToJsonString() == "[{}]");
+        anonymous.Select(found => found.Route).ShouldBe(["POST /api/sign-in", "GET /api/demo/accounts"], ignoreOrder: true);
+    }
+
     [Theory]
     [InlineData("GET /api/work-items query box")]
     [InlineData("GET /api/work-items query cursor")]
@@ -55,17 +77,19 @@ public sealed class OpenApiTests(AHost host) : IClassFixture<AHost>
         return document;
     }
 
+    private static IEnumerable<(string Route, JsonNode Operation)> Operations(JsonNode document) =>
+        from path in document["paths"]!.AsObject()
+        from method in path.Value!.AsObject()
+        select ($"{method.Key.ToUpperInvariant()} {path.Key}", method.Value!);
+
     /// <summary>Every route, parameter, schema, property and value of an enumeration, each as one line.</summary>
     private static IEnumerable<string> Promises(JsonNode document)
     {
-        foreach (var (path, operations) in document["paths"]!.AsObject())
+        foreach (var (route, operation) in Operations(document))
         {
-            foreach (var (method, operation) in operations!.AsObject())
-            {
-                var route = $"{method.ToUpperInvariant()} {path}";
-                yield return route;
-                foreach (var parameter in operation!["parameters"]?.AsArray() ?? []) yield return $"{route} {parameter!["in"]} {parameter["name"]}";
-            }
+            yield return route;
+            if (operation["operationId"] is { } id) yield return $"{route} is {id}";
+            foreach (var parameter in operation["parameters"]?.AsArray() ?? []) yield return $"{route} {parameter!["in"]} {parameter["name"]}";
         }
         foreach (var (id, schema) in document["components"]!["schemas"]!.AsObject())
         {

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Designer;
 

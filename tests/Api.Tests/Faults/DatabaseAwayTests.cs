@@ -1,5 +1,4 @@
 using Microsoft.Data.Sqlite;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Tests;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Procedures.Api.Application.Campaigns;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Faults;
 

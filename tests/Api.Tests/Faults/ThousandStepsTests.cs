@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Storage;

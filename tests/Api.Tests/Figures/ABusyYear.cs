@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;

@@ -1,11 +1,11 @@
-using Procedures.Api.Storage.Designing;
-using Procedures.Tests;
 using System.Text.Json.Nodes;
+using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Figures;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Tests.Imports;
 using Procedures.Figures;
 using Procedures.Running;
+using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Figures;
 

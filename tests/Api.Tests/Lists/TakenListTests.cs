@@ -1,5 +1,4 @@
 using System.Net;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Database;

@@ -1,5 +1,4 @@
 using Procedures.Api.OfficeFiles.Excel;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Tests;
 
 namespace Procedures.Api.Tests.Lists;

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Tests.Endpoints;
 using Procedures.Api.Tests.Faults;
 using Procedures.Api.Tests.Formats;

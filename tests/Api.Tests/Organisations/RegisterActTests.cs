@@ -1,6 +1,3 @@
-using System.Net.Http.Json;
-using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Timers;

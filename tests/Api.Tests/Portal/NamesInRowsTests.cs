@@ -1,5 +1,4 @@
 using System.Net;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Tests.Designer;
 using Procedures.Api.Tests.Endpoints;
 

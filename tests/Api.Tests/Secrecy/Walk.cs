@@ -6,8 +6,6 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.OfficeFiles.Imports;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Tests.Endpoints;
 
 namespace Procedures.Api.Tests.Secrecy;

@@ -1,7 +1,6 @@
 using Procedures.Api.Host.Demo;
 using Procedures.Api.Storage.Backup;
 using Procedures.Api.Storage.Cases;
-using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;

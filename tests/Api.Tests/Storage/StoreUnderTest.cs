@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;

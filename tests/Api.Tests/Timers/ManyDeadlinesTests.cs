@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text.Json;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Running;

@@ -1,6 +1,5 @@
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Host.Demo;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Tests.Timers;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Procedures.Api.Application.Access;
-using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Cases;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Storage.Running;
 using Procedures.Organisations;
 using Procedures.Running;

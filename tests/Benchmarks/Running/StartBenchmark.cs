@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Demo;
 
 namespace Procedures.Benchmarks.Running;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Microsoft.Playwright;
-using Procedures.Api.Application.Shared;
 using Procedures.Journeys.Portal;
 
 namespace Procedures.Journeys.Designer;

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json;
 using Microsoft.Playwright;
-using Procedures.Api.Application.Shared;
 
 namespace Procedures.Journeys.Designer;
 

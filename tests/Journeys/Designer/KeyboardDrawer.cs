@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Procedures.Api.Application.Designing;
 using Procedures.Steps;
 
 namespace Procedures.Journeys.Designer;

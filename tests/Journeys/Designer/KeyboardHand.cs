@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Microsoft.Playwright;
-using Procedures.Api.Application.Shared;
 
 namespace Procedures.Journeys.Designer;
 

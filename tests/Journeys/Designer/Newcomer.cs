@@ -1,5 +1,4 @@
 using Microsoft.Playwright;
-using Procedures.Api.Application.Shared;
 
 namespace Procedures.Journeys.Designer;
 

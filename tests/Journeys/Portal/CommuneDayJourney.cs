@@ -1,5 +1,4 @@
 using Microsoft.Playwright;
-using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Journeys.Designer;
 using Procedures.Tests;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Procedures.Api.Application.Shared;
 using Procedures.Api.Host.Demo;
 using Procedures.Tests;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
-using Procedures.Api.Application.Shared;
 
 namespace Procedures.Journeys.Portal;
 

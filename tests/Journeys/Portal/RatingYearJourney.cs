@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using Microsoft.Playwright;
-using Procedures.Api.Application.Shared;
-using Procedures.Api.OfficeFiles.Imports;
 
 namespace Procedures.Journeys.Portal;
 

@@ -6,7 +6,6 @@ using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Campaigns;
-using Procedures.Definitions;
 using Procedures.Organisations;
 
 namespace Procedures.Api.Application.Campaigns;

@@ -6,8 +6,6 @@ using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Campaigns;
-using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Application.Campaigns;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Register;
@@ -7,6 +8,7 @@ using Procedures.Api.Storage.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Register;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
 using Procedures.Running;
 using Procedures.Steps;
 
@@ -23,7 +25,7 @@ public sealed record DeadlineQuery(int? Organisation = null, string? State = nul
 }
 
 /// <summary>An accepted act as the API lists it: the raw history.</summary>
-public sealed record CaseEntryView(int Number, DateTimeOffset At, DateOnly On, string By, string? Role, int? Organisation, IReadOnlyList<HistoryLineView> Sentences, System.Text.Json.JsonElement Events);
+public sealed record CaseEntryView(int Number, DateTimeOffset At, DateOnly On, string By, string? Role, int? Organisation, IReadOnlyList<HistoryLineView> Sentences, JsonElement Events);
 
 /// <summary>Reads cases for one viewer. Every read goes through storage's gate; this turns what came through into views.</summary>
 public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views views, DefinitionStore definitions, MemberStore members)
@@ -35,13 +37,19 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
         return view.Votes.Count == 0 ? view : view with { Votes = await ComparedAsync(view.Votes, found.State) };
     }
 
-    /// <summary>The votes that cells stand by, looked at again with what the register has learnt since.</summary>
+    /// <summary>Marks each vote of a cell whose base the register has changed since.</summary>
     private async Task<IReadOnlyList<VoteResultView>> ComparedAsync(IReadOnlyList<VoteResultView> votes, CaseState @case)
     {
         var compared = votes.ToArray();
-        foreach (var (index, vote) in votes.Index().Where(one => !one.Item.Lapsed))
-            if (@case.Visits.GetValueOrDefault(vote.Step)?.Vote is { Body: VotingBody.CellMeeting, Organisation: { } cell } found)
-                compared[index] = vote with { BaseChanged = await members.HasBaseChangedAsync(cell, vote.On, found.Counted, [.. found.Excluded.Select(one => one.Person)]) };
+        foreach (var (index, vote) in votes.Index())
+        {
+            if (vote.Lapsed) continue;
+            var recorded = @case.Visits.GetValueOrDefault(vote.Step)?.Vote;
+            if (recorded is not { Body: VotingBody.CellMeeting, Organisation: { } cell }) continue;
+            var excluded = recorded.Excluded.Select(voter => voter.Person);
+            var changed = await members.HasBaseChangedAsync(cell, vote.On, recorded.Counted, [.. excluded]);
+            compared[index] = vote with { BaseChanged = changed };
+        }
         return compared;
     }
 
@@ -49,8 +57,10 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
     {
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
         var context = views.Context(viewer, language);
-        PersonId[] changed = [.. found.Entries.SelectMany(entry => entry.Events).OfType<RegisterChanged>().SelectMany(change => change.Effects).Select(effect => effect.Of).OfType<PersonId>().Where(person => context.Organisations.NameOf(person) is null).Distinct()];
-        if (changed.Length > 0) context = context with { Members = await members.NamesAsync(changed) };
+        var effects = found.Entries.SelectMany(entry => entry.Events).OfType<RegisterChanged>().SelectMany(change => change.Effects);
+        var people = effects.Select(effect => effect.Of).OfType<PersonId>().Distinct();
+        var unnamed = people.Where(person => context.Organisations.NameOf(person) is null).ToArray();
+        if (unnamed.Length > 0) context = context with { Members = await members.NamesAsync(unnamed) };
         return History.Of(found.Entries, found.Drawing, found.Drawings.Find, context);
     }
 
@@ -65,9 +75,14 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
         if (await cases.FindAsync(viewer.ForReads(), id) is not { } found) return null;
         var context = views.Context(viewer, language);
         var sentences = new HistorySentences(found.Drawing, found.Drawings.Find, context);
-        return new Page<CaseEntryView>([.. found.Entries.Select((entry, at) => new CaseEntryView(at + 1, entry.At.InVietnam, entry.On, entry.PersonName, entry.Role, entry.Organisation?.Value,
-            [.. sentences.Tell(entry)],
-            System.Text.Json.JsonSerializer.SerializeToElement(entry.Events.Select(@event => PrivateFields.Told(@event, found.Drawing, viewer.Person, found.State)).ToImmutableArray(), CaseJson.Options)))], null);
+        return new Page<CaseEntryView>([.. found.Entries.Select(ViewOf)], null);
+
+        CaseEntryView ViewOf(CaseEntry entry, int index)
+        {
+            var visible = entry.Events.Select(@event => PrivateFields.Visible(@event, found.Drawing, viewer.Person, found.State));
+            return new CaseEntryView(Number: index + 1, At: entry.At.InVietnam, On: entry.On, By: entry.PersonName, Role: entry.Role, Organisation: entry.Organisation?.Value,
+                Sentences: [.. sentences.Tell(entry)], Events: JsonSerializer.SerializeToElement(visible.ToImmutableArray(), CaseJson.Options));
+        }
     }
 
     public async Task<Page<CaseRowView>> ListAsync(Viewer viewer, CaseQuery query, Language language)
@@ -79,7 +94,7 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
 
     public async Task<Page<DeadlineRowView>> DeadlinesAsync(Viewer viewer, DeadlineQuery query, Language language)
     {
-        var page = await deadlines.ListAsync(viewer.ForReads(), new DeadlineFilter(query.Organisation is { } at ? new OrganisationId(at) : null, query.State switch { "late" => true, "open" => false, _ => null }, query.Cursor, query.Size) { Itself = query.Itself });
+        var page = await deadlines.ListAsync(viewer.ForReads(), FilterOf(query));
         var states = await cases.StatesAsync(viewer.ForReads(), [.. page.Items.Select(row => row.Case).Distinct()]);
         var context = await views.ContextAsync(viewer, language, states.Values);
         return new Page<DeadlineRowView>([.. page.Items.Select(row => Row(row, states, context)).OfType<DeadlineRowView>()], page.Next);
@@ -87,27 +102,46 @@ public sealed class CaseQueries(CaseStore cases, DeadlineStore deadlines, Views 
 
     private DeadlineRowView? Row(DeadlineListRow row, IReadOnlyDictionary<CaseId, CaseState> states, ViewContext context)
     {
-        if (!states.TryGetValue(row.Case, out var @case) || !@case.Deadlines.TryGetValue(row.Deadline, out var deadline) || deadline.Reminder is not null) return null;
+        if (!states.TryGetValue(row.Case, out var @case)) return null;
+        if (!@case.Deadlines.TryGetValue(row.Deadline, out var deadline) || deadline.Reminder is not null) return null;
         var definition = views.Definition(@case);
         // a time that runs over several steps waits for whoever has the case now
         var item = deadline.WorkItem is { } id ? @case.WorkItems.GetValueOrDefault(id) : @case.WorkItems.Values.FirstOrDefault();
-        return new DeadlineRowView(CaseViews.Reference(@case, definition, context), DeadlineViews.Of(deadline, @case, definition, context),
-            item is null ? null : Words.Step(item.Step, definition, context), deadline.WorkItem is null || item is null ? null : new WorkItemKey(@case.Id, item.Id).ToString(),
-            item is null ? [] : [.. item.Assignees.Select(context.Assignee)]);
+        return new DeadlineRowView(Case: CaseViews.Reference(@case, definition, context), Deadline: DeadlineViews.Of(deadline, @case, definition, context),
+            Step: item is null ? null : Words.Step(item.Step, definition, context), WorkItem: deadline.WorkItem is null || item is null ? null : new WorkItemKey(@case.Id, item.Id).ToString(),
+            Assignees: item is null ? [] : [.. item.Assignees.Select(context.Assignee)]);
     }
 
     internal CaseRowView Row(CaseListRow row, ViewContext context)
     {
         var definition = definitions.Get(row.Procedure, row.DefinitionVersion);
-        var outcome = row.Outcome is { } result ? context.Say(definition.Nodes.Values.OfType<FinishNode>().FirstOrDefault(node => node.Result == result)?.Label ?? PeriodEnds.NameOf(result) ?? new Text(result)) : null;
-        return new CaseRowView(row.Id.ToString(), row.Number, $"{context.Say(definition.Name)} · {row.SubjectName}", new ProcedureReference(definition.Id, definition.Version, context.Say(definition.Name)),
-            context.Organisation(row.Organisation), new SubjectView(definition.SubjectKind, row.SubjectPerson?.Value, row.SubjectName), Words.Id(row.Status), Words.State(row.Status, context), outcome,
-            row.Waits is not { } waits ? null : waits.IsSecret && definition.Nodes.GetValueOrDefault(waits.Step) is HumanStep secret ? context.Say(secret.NeutralName) : Words.Step(waits.Step, definition, context).Name,
-            row.Waits is { IsSecret: false } open ? DeadlineViews.OfRow(open.Due, open.Statutory, open.Step, row.Organisation, definition, context) : null, row.OpenedAt.Day, row.Faults);
+        var procedureName = context.Say(definition.Name);
+        return new CaseRowView(Id: row.Id.ToString(), Number: row.Number, Title: $"{procedureName} · {row.SubjectName}", Procedure: new ProcedureReference(definition.Id, definition.Version, procedureName),
+            Organisation: context.Organisation(row.Organisation), Subject: new SubjectView(definition.SubjectKind, row.SubjectPerson?.Value, row.SubjectName), State: Words.Id(row.Status), StateWords: Words.State(row.Status, context),
+            Outcome: row.Outcome is { } result ? context.Say(NameOfResult(result, definition)) : null,
+            Waits: NameOfWaitingStep(row, definition, context),
+            Deadline: row.Waits is { IsSecret: false } open ? DeadlineViews.OfRow(open.Due, open.Statutory, open.Step, row.Organisation, definition, context) : null, OpenedOn: row.OpenedAt.Day, Faults: row.Faults);
     }
 
+    private static Text NameOfResult(string result, Definition definition)
+    {
+        var end = definition.Nodes.Values.OfType<FinishNode>().FirstOrDefault(node => node.Result == result);
+        return end?.Label ?? PeriodEnds.NameOf(result) ?? new Text(result);
+    }
+
+    /// <summary>A list shows a secret step by its neutral name.</summary>
+    private static string? NameOfWaitingStep(CaseListRow row, Definition definition, ViewContext context)
+    {
+        if (row.Waits is not { } waits) return null;
+        if (waits.IsSecret && definition.Nodes.GetValueOrDefault(waits.Step) is HumanStep secret) return context.Say(secret.NeutralName);
+        return Words.Step(waits.Step, definition, context).Name;
+    }
+
+    private static DeadlineFilter FilterOf(DeadlineQuery query) =>
+        new(Organisation: query.Organisation is { } id ? new OrganisationId(id) : null, Late: query.State switch { "late" => true, "open" => false, _ => null }, Cursor: query.Cursor, Size: query.Size) { Itself = query.Itself };
+
     internal static CaseFilter FilterOf(CaseQuery query) =>
-        new(query.Procedure, query.Organisation is { } at ? new OrganisationId(at) : null, Status(query.State), query.Q, query.Cursor, query.Size, query.InTrouble, query.Subject is { } about ? new PersonId(about) : null);
+        new(Procedure: query.Procedure, Organisation: query.Organisation is { } id ? new OrganisationId(id) : null, Status: Status(query.State), Query: query.Q, Cursor: query.Cursor, Size: query.Size, InTrouble: query.InTrouble, Subject: query.Subject is { } about ? new PersonId(about) : null);
 
     internal static CaseStatus? Status(string? state) => state switch
     {

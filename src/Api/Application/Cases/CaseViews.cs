@@ -37,7 +37,7 @@ internal static class CaseViews
             Meanwhile = found.Meanwhile is { } going ? context.Say(going) : null,
             Dossier = [.. dossier.Lines.Select(line => line with { Scans = Some([.. line.Scans ?? [], .. scans.OnDossier(line.Code)]) })], DossierChecked = dossier.Checked, DossierRequired = dossier.Required,
             Dates = Dates(@case, definition), Data = @case.Written.ToImmutableSortedDictionary(
-                visit => visit.Key, visit => PrivateFields.Told(visit.Value.Data, PrivateFields.FieldsOf(visit.Key, definition), PrivateFields.Knows(context.Viewer.Person, visit.Value.By, @case))),
+                visit => visit.Key, visit => PrivateFields.Visible(visit.Value.Data, PrivateFields.FieldsOf(visit.Key, definition), PrivateFields.MaySee(context.Viewer.Person, visit.Value.By, @case))),
             RulesUsed = RulesUsed(@case, context),
             Papers = [.. CasePapers.Of(entries, definition, context).Select(paper => Paper(paper, context) with { Scans = Some([.. scans.On(new(paper.Drawn.Code, paper.Id))]) })],
             Deadlines = deadlines, Clock = DeadlineViews.Leading(deadlines),

@@ -5,7 +5,6 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Imports;
-using Procedures.Organisations;
 using Procedures.Organisations.Matching;
 
 namespace Procedures.Api.Application.Imports;

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Rules;
@@ -24,8 +23,6 @@ public sealed record DigestLineView(string Case, string CaseNumber, string Words
 /// <summary>Shows a leader his own digest, and switches it.</summary>
 public sealed class DigestQueries(DigestStore store, ReferenceDataCache registers, CaseClock clock)
 {
-    public bool IsLeader(Viewer viewer) => LeaderOf(viewer) is not null;
-
     public async Task<DigestView> ViewAsync(Viewer viewer, Language language, CancellationToken cancel = default)
     {
         var (register, today) = (registers.Current, clock.Today);

@@ -1,9 +1,9 @@
-using Procedures.Figures;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Meetings;
 using Procedures.Api.Storage.Rules;
 using Procedures.Definitions;
+using Procedures.Figures;
 using Procedures.Meetings;
 using Procedures.Running;
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
 using Procedures.Api.Storage.Access;

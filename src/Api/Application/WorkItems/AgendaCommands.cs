@@ -1,10 +1,10 @@
-using Procedures.Api.Storage.Running;
-using Procedures.Api.Application.Cases;
-using Procedures.Running;
 using System.Text.Json;
 using Procedures.Api.Application.Access;
+using Procedures.Api.Application.Cases;
+using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Definitions;
+using Procedures.Running;
 using Procedures.Steps;
 
 namespace Procedures.Api.Application.WorkItems;

@@ -2,6 +2,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.WorkItems;
+using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;
 using Procedures.Steps;
@@ -32,7 +33,7 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
             return new InboxView(id, Tabs(done.Counts, context), [.. done.Items.Select(row => Row(row, [], context))], done.Next) { Total = string.IsNullOrWhiteSpace(query.Q) ? done.Counts.Done : done.Items.Length };
         }
         var open = await inbox.ReadAsync(viewer.ForReads(), box);
-        var shown = InboxArrangement.Of(open.Items, query, await AfterAsync(viewer, query), row => definitions.Get(row.Procedure, row.DefinitionVersion), context);
+        var shown = InboxArrangement.Of(open.Items, query, await AfterAsync(viewer, query), DefinitionOf, context);
         var assignees = people ? await inbox.AssigneesAsync(shown.Rows.Select(row => (row.Case, row.WorkItem))) : Enumerable.Empty<InboxAssignee>().ToLookup(_ => default((CaseId, int)));
         return new InboxView(id, Tabs(open.Counts, context), [.. shown.Rows.Select(row => Row(row, [.. assignees[(row.Case, row.WorkItem)]], context))], shown.Next)
         {
@@ -45,38 +46,46 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
     {
         var scope = context.Viewer.ForReads();
         var open = (await inbox.ReadAsync(scope, InboxBox.Mine)).Items.Concat((await inbox.ReadAsync(scope, InboxBox.Queue)).Items);
-        InboxEntry[][] sheets = [.. open.Where(row => row.Sheet is { } on && on.Sheet == sheet && on.Organisation == organisation).GroupBy(row => row.Sheet!.Value).Select(rows => rows.OrderBy(row => InboxPlace.Of(row, null)).ToArray()).OrderBy(rows => InboxPlace.Of(rows[0], null))];
-        return (await SheetsAsync(sheets, context), [.. sheets.Where(rows => rows[0].Sheet!.Value.On is not { } day || day <= context.Today).SelectMany(rows => rows).Select(row => (new WorkItemKey(row.Case, row.WorkItem), row.Sheet!.Value))]);
+        var onAgenda = open.Where(row => row.Sheet is { } key && key.Sheet == sheet && key.Organisation == organisation);
+        var sheets = onAgenda.GroupBy(row => row.Sheet!.Value).Select(rows => rows.OrderBy(row => InboxPlace.Of(row, null)).ToArray()).OrderBy(rows => InboxPlace.Of(rows[0], null)).ToArray();
+        var notPutOff = sheets.Where(rows => rows[0].Sheet!.Value.On is not { } day || day <= context.Today);
+        var work = notPutOff.SelectMany(rows => rows).Select(row => (new WorkItemKey(row.Case, row.WorkItem), row.Sheet!.Value));
+        return (await SheetsAsync(sheets, context), [.. work]);
     }
 
     private async Task<IReadOnlyList<InboxSheetView>> SheetsAsync(IReadOnlyList<InboxEntry[]> sheets, ViewContext context)
     {
-        var told = new List<InboxSheetView>(sheets.Count);
+        var result = new List<InboxSheetView>(sheets.Count);
         var campaigns = await inbox.CampaignNamesAsync(sheets.Select(rows => rows[0].Sheet!.Value.Campaign).OfType<CaseId>());
         foreach (var rows in sheets)
         {
             var sheet = SheetOf(rows, context) with { Campaign = rows[0].Sheet!.Value.Campaign is { } campaign ? campaigns.GetValueOrDefault(campaign) : null };
             // several parts of one sitting are called by what they are for
-            told.Add(sheet.Campaign is { } name && rows.Any(row => row.Sheet != rows[0].Sheet) ? sheet with { Name = name, Campaign = null } : sheet);
+            result.Add(sheet.Campaign is { } name && rows.Any(row => row.Sheet != rows[0].Sheet) ? sheet with { Name = name, Campaign = null } : sheet);
         }
-        return told;
+        return result;
     }
 
     private InboxSheetView SheetOf(InboxEntry[] rows, ViewContext context)
     {
-        var (key, first) = (rows[0].Sheet!.Value, rows[0]);
-        var steps = rows.Select(row => Words.Step(row.Step, definitions.Get(row.Procedure, row.DefinitionVersion), context).Name).Distinct();
-        return new(key.ToString(), string.Join(", ", steps), context.Organisation(key.Organisation), rows.DistinctBy(row => row.Case).Count(),
-            DeadlineViews.OfRow(first.Due, first.Statutory, first.Step, first.Organisation, definitions.Get(first.Procedure, first.DefinitionVersion), context), key.On)
+        var first = rows[0];
+        var key = first.Sheet!.Value;
+        var steps = rows.Select(row => Words.Step(row.Step, DefinitionOf(row), context).Name).Distinct();
+        return new InboxSheetView(Key: key.ToString(), Name: string.Join(", ", steps), Organisation: context.Organisation(key.Organisation), Count: rows.DistinctBy(row => row.Case).Count(),
+            Deadline: DeadlineOf(first, context), On: key.On)
         {
             OfMeeting = definitions.Published.Any(drawn => drawn.Nodes.Values.OfType<HumanStep>().Any(step => step.Agenda == key.Sheet)),
         };
     }
 
-    private async Task<InboxPlace?> AfterAsync(Viewer viewer, InboxQuery query) =>
-        InboxPlace.Read(query.Cursor) is not { } place ? null
-        : query.Sort != InboxPlace.ByName ? place
-        : await inbox.SubjectNameAsync(viewer.ForReads(), new CaseId(place.Case)) is { } name ? place.Named(name) : null;
+    private async Task<InboxPlace?> AfterAsync(Viewer viewer, InboxQuery query)
+    {
+        if (InboxPlace.Read(query.Cursor) is not { } place) return null;
+        if (query.Sort != InboxPlace.ByName) return place;
+        // a cursor stands in an address, so it holds no name
+        var name = await inbox.SubjectNameAsync(viewer.ForReads(), new CaseId(place.Case));
+        return name is null ? null : place.Named(name);
+    }
 
     private static InboxTabView[] Tabs(InboxCounts counts, ViewContext context) =>
     [
@@ -87,16 +96,44 @@ public sealed class InboxQueries(InboxStore inbox, Views views, DefinitionStore 
 
     private InboxRowView Row(InboxEntry row, IReadOnlyList<InboxAssignee> assignees, ViewContext context)
     {
-        AssigneeView[] who = [.. assignees.Select(one => new AssigneeView(one.UserName, one.Name, context.Role(one.Role), context.Organisations.NameOf(one.Organisation, context.English), one.How, one.Person.Value))];
-        var definition = definitions.Get(row.Procedure, row.DefinitionVersion);
-        var reference = new CaseReference(row.Case.ToString(), row.Number, $"{context.Say(definition.Name)} · {row.SubjectName}", definition.Id, context.Say(definition.Name),
-            new SubjectView(definition.SubjectKind, null, row.SubjectName), context.Organisation(row.Organisation));
+        var definition = DefinitionOf(row);
+        var people = assignees.Select(assignee => ViewOf(assignee, context)).ToArray();
         return new InboxRowView(
-            new WorkItemKey(row.Case, row.WorkItem).ToString(), row.Version, reference, Words.Step(row.Step, definition, context),
-            row.Role is { } role ? Why.Of(role, row.How ?? "", context) : row.DoneAt is null ? Why.Waiting(assignees.Select(one => one.Role), context) : "",
-            row.DoneAt is not null ? "done" : row.ClaimedBy is null ? "open" : "claimed", who,
-            row.DoneAt is null ? DeadlineViews.OfRow(row.Due, row.Statutory, row.Step, row.Organisation, definition, context) : null,
-            row.ClaimedBy is { } claimer ? who.FirstOrDefault(one => one.Person == claimer.Value) : null, row.Returned ? new ReturnedView("", "", "", row.OpenedAt.Day) : null, row.OpenedAt.Day, row.DoneAt?.Day,
-            row.DraftAt?.Day) { InPlace = row.How is not (null or Holder.AsHolder), Part = Words.Part(row.Step, row.Part, definition, context) };
+            Id: new WorkItemKey(row.Case, row.WorkItem).ToString(), Version: row.Version, Case: CaseOf(row, definition, context), Step: Words.Step(row.Step, definition, context),
+            Why: ReasonOf(row, assignees, context), State: StateOf(row), Assignees: people, Deadline: row.DoneAt is null ? DeadlineOf(row, context) : null,
+            ClaimedBy: row.ClaimedBy is { } claimer ? people.FirstOrDefault(person => person.Person == claimer.Value) : null,
+            Returned: row.Returned ? new ReturnedView(From: "", By: "", Reason: "", On: row.OpenedAt.Day) : null, OpenedOn: row.OpenedAt.Day, DoneOn: row.DoneAt?.Day,
+            DraftOn: row.DraftAt?.Day) { InPlace = row.How is not (null or Holder.AsHolder), Part = Words.Part(row.Step, row.Part, definition, context) };
     }
+
+    private Definition DefinitionOf(InboxEntry row) => definitions.Get(row.Procedure, row.DefinitionVersion);
+
+    private DeadlineView? DeadlineOf(InboxEntry row, ViewContext context) => DeadlineViews.OfRow(row.Due, row.Statutory, row.Step, row.Organisation, DefinitionOf(row), context);
+
+    private static AssigneeView ViewOf(InboxAssignee assignee, ViewContext context)
+    {
+        var organisation = context.Organisations.NameOf(assignee.Organisation, context.English);
+        return new AssigneeView(assignee.UserName, assignee.Name, context.Role(assignee.Role), organisation, assignee.How, assignee.Person.Value);
+    }
+
+    private static CaseReference CaseOf(InboxEntry row, Definition definition, ViewContext context)
+    {
+        var procedureName = context.Say(definition.Name);
+        return new CaseReference(Id: row.Case.ToString(), Number: row.Number, Title: $"{procedureName} · {row.SubjectName}", Procedure: definition.Id, ProcedureName: procedureName,
+            Subject: new SubjectView(definition.SubjectKind, null, row.SubjectName), Organisation: context.Organisation(row.Organisation));
+    }
+
+    /// <summary>Why the row is in this inbox: the viewer's post, or the posts that it waits for.</summary>
+    private static string ReasonOf(InboxEntry row, IReadOnlyList<InboxAssignee> assignees, ViewContext context)
+    {
+        if (row.Role is { } role) return Why.Of(role, row.How ?? "", context);
+        return row.DoneAt is null ? Why.Waiting(assignees.Select(assignee => assignee.Role), context) : "";
+    }
+
+    private static string StateOf(InboxEntry row) => row switch
+    {
+        { DoneAt: not null } => "done",
+        { ClaimedBy: not null } => "claimed",
+        _ => "open",
+    };
 }

@@ -19,7 +19,7 @@ internal static class MeasuredFields
         One = context.Say(ballot.One ?? new Text("mức", "grade")), Question = ballot.Question is { } question ? context.Say(question) : null,
     };
 
-    private static string CanEnd(Accumulates accumulates, bool decides) => accumulates switch
+    internal static string CanEnd(Accumulates accumulates, bool decides) => accumulates switch
     {
         Accumulates.Always => BallotGradeView.Ends,
         Accumulates.Deciding => decides ? BallotGradeView.Ends : BallotGradeView.GoesUp,

@@ -43,7 +43,7 @@ internal static class Hosting
         builder.Services.AddProxies(builder.Configuration);
         builder.Services.AddSingleton<Readiness>();
         builder.Services.AddSingleton<IListeningAddress, ServerAddress>();
-        builder.Services.AddOpenApi(options => options.CreateSchemaReferenceId = SchemaNames.Of);
+        builder.Services.AddApiDescription();
         builder.Services.AddProblems();
         builder.Services.ConfigureHttpJsonOptions(options =>
         {

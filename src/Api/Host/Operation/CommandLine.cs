@@ -13,6 +13,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
 {
     public const string Help = "--help", Verify = "verify", Backup = "backup", TestCopy = "test-copy", Restore = "restore", CreateAdministrator = "create-administrator", ResetAdministrator = "reset-administrator";
     public const string ReplaceKeys = "replace-keys";
+    public const string Version = "--version";
     private const string Demo = "demo", DatabaseFile = "procedures.db";
 
     public const string Usage =
@@ -26,6 +27,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
         procedures replace-keys                 new keys for tokens and cookies; everybody signs in again
         procedures create-administrator --user-name NAME --name "FULL NAME"
         procedures reset-administrator --user-name NAME
+        procedures --version                    version, commit and data format
         """;
 
     /// <summary>Where the program lies: a demo reads nothing that an installation was told, and pages are found from any folder.</summary>
@@ -46,6 +48,7 @@ internal sealed record CommandLine(string? Command, string? File, string[] Setti
     public static CommandLine Read(string[] args)
     {
         if (args is [Help or "-h" or "help", ..]) return new(Help, null, []);
+        if (args is [Version, ..]) return new(Version, null, []);
         if (args is [] || args[0].StartsWith('-')) return new(null, null, [.. Spelled(args, demo: false)]);
         var file = args.Length > 1 && !args[1].StartsWith('-') ? args[1] : null;
         return args[0] switch

@@ -6,8 +6,6 @@ namespace Procedures.Api.OfficeFiles.Word;
 /// <summary>A paragraph, or a table whose rows are made one by one: a long one is never whole in memory.</summary>
 internal readonly record struct Block(OpenXmlElement Element, IEnumerable<W.TableRow>? Rows = null)
 {
-    public bool IsTable => Rows is not null;
-
     public void WriteTo(OpenXmlWriter file)
     {
         if (Rows is null)

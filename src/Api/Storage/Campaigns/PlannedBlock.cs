@@ -1,14 +1,9 @@
-using Procedures.Api.Storage.Secrecy;
-using System.Collections.Immutable;
-using System.Diagnostics;
-using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
-using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 

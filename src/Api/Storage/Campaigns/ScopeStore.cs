@@ -2,9 +2,7 @@ using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Campaigns;
-using Procedures.Definitions;
 using Procedures.Organisations;
-using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;
 
 namespace Procedures.Api.Storage.Campaigns;

@@ -1,7 +1,7 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Campaigns;
 using static Procedures.Api.Storage.Database.Column;
 

@@ -1,9 +1,9 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Setup;
 using Procedures.Definitions;
 using static Procedures.Api.Storage.Database.Column;

@@ -1,9 +1,9 @@
-using Procedures.Api.Storage.Rules;
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Ratings;
+using Procedures.Api.Storage.Rules;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;

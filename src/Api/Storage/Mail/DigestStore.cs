@@ -1,7 +1,7 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Rules;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Digests;
 using Procedures.Steps;

@@ -1,8 +1,8 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Definitions;
 using Procedures.Papers;
 using static Procedures.Api.Storage.Database.Column;

@@ -189,15 +189,6 @@ public sealed class MemberStore
         return found.Where(row => scope.IsHost || scope.Covers(row.UnitPath)).ToDictionary(row => row.Id, row => row.Name);
     }
 
-    /// <summary>For the daily job: whose probation ends by a day, earliest first.</summary>
-    public async Task<ImmutableArray<MemberListRow>> ProbationersAsync(DateOnly until, CancellationToken cancel = default)
-    {
-        await using var db = database.Open();
-        var rows = await db.Persons.Where(row => row.State == MemberStates.Probationary && row.ProbationEnd <= until).OrderBy(row => row.ProbationEnd).ThenBy(row => row.Id)
-            .Select(row => new MemberListRow(row.Id, row.Name, row.BirthDate, row.State, row.Cell, row.JoinDate, row.ProbationEnd, row.BirthKnown, row.JoinKnown)).ToListAsync(cancel);
-        return [.. rows];
-    }
-
     private async Task<List<MemberRow>> HistoryAsync(PersonId person, CancellationToken cancel) =>
         await new FactLoader(queries => database.ReadAsync(cancel, queries), clock.Now).HistoryAsync(person);
 }

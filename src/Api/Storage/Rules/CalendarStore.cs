@@ -1,8 +1,8 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Designing;
 using Procedures.Api.Storage.Schema.Tables;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Deadlines;
 using Procedures.Definitions;
 using Procedures.Organisations;

@@ -1,18 +1,8 @@
 using System.Collections.Immutable;
-using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Designing;
-using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.Setup;
-using Procedures.Checks;
-using Procedures.Deadlines;
 using Procedures.Definitions;
-using Procedures.Organisations;
-using Procedures.Own;
-using Procedures.Papers;
-using Procedures.Rules;
-using Procedures.Steps;
 using Procedures.Figures;
+using Procedures.Steps;
 
 namespace Procedures.Api.Storage.Rules;
 

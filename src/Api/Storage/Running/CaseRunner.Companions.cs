@@ -1,12 +1,4 @@
-using System.Collections.Immutable;
-using System.Diagnostics;
-using System.Text.Json;
-using Procedures.Api.Storage.Access;
-using Procedures.Api.Storage.Campaigns;
 using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Rules;
-using Procedures.Definitions;
-using Procedures.Organisations;
 using Procedures.Running;
 
 namespace Procedures.Api.Storage.Running;

@@ -1,10 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
-using System.Linq.Expressions;
-using Microsoft.EntityFrameworkCore;
-using Procedures.Api.Storage.Database;
-using Procedures.Api.Storage.Schema;
-using Procedures.Api.Storage.Schema.Tables;
 using Procedures.Definitions;
 using Procedures.Organisations;
 using Procedures.Running;

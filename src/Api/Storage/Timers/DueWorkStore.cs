@@ -1,9 +1,9 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using Procedures.Api.Storage.Database;
 using Procedures.Api.Storage.Mail;
 using Procedures.Api.Storage.Running;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;

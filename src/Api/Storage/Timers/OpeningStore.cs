@@ -1,8 +1,8 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Organisations;
 using Procedures.Running;
 using static Procedures.Api.Storage.Database.Column;

@@ -1,7 +1,7 @@
-using Procedures.Api.Storage.Secrecy;
 using System.Collections.Immutable;
 using System.Globalization;
 using Procedures.Api.Storage.Database;
+using Procedures.Api.Storage.Secrecy;
 using Procedures.Api.Storage.Timers;
 using Procedures.Organisations;
 using static Procedures.Api.Storage.Database.Column;

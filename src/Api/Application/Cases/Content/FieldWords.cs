@@ -22,7 +22,7 @@ internal sealed class FieldWords(Recorded recorded, ViewContext context, IReadOn
         if (field.Type == FieldType.Member && Value.From(value).Number is { } id) return people.GetValueOrDefault(new PersonId((int)id)) ?? context.NameOf(new PersonId((int)id));
         if (field.OptionsFrom is { } from && Chosen(from, value, round) is { } chosen) return chosen;
         var words = FieldViews.Of([field], FormSources.None with { Values = data }, context)[0].ValueWords ?? "";
-        return field.Private && !PrivateFields.Knows(context.Viewer.Person, round.Entry.Person, @case) ? Masked(words) : words;
+        return field.Private && !PrivateFields.MaySee(context.Viewer.Person, round.Entry.Person, @case) ? Masked(words) : words;
     }
 
     /// <summary>Enough to tell two papers apart: "••••0014".</summary>

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Cases;
 using Procedures.Api.Host.Access;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 
@@ -15,8 +16,8 @@ internal static class AccessEndpoints
 
     public static void MapAccess(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/sign-in", SignIn).AllowAnonymous().WithTags("Access");
-        routes.MapGet("/api/me", Me).RequireAuthorization(Policies.SignedIn).WithTags("Access");
+        routes.MapPost("/api/sign-in", SignIn).Describe("SignIn", "Exchange a user name and a password for a bearer token").AllowAnonymous().WithTags("Access");
+        routes.MapGet("/api/me", Me).Describe("GetMe", "Who is signed in, with their posts and the day of the case clock").RequireAuthorization(Policies.SignedIn).WithTags("Access");
     }
 
     private static async Task<Results<Ok<SignInAnswer>, ProblemHttpResult>> SignIn(SignInRequest request, SignIns signIns, AccessTokens tokens, HttpContext http)

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
 
@@ -9,7 +10,7 @@ namespace Procedures.Api.Host.Endpoints.Access;
 /// <summary>What exists in demo mode alone: the list of accounts. Elsewhere these addresses are not found.</summary>
 internal static class DemoEndpoints
 {
-    public static void MapDemo(this IEndpointRouteBuilder routes) => routes.MapGet("/api/demo/accounts", AccountsOf).AllowAnonymous().WithTags("Demo");
+    public static void MapDemo(this IEndpointRouteBuilder routes) => routes.MapGet("/api/demo/accounts", AccountsOf).Describe("ListDemoAccounts", "The accounts of a demo").AllowAnonymous().WithTags("Demo");
 
     private static async Task<Results<Ok<Page<DemoAccountView>>, ProblemHttpResult>> AccountsOf(DemoMode demo, DemoChoices choices, HttpContext http) =>
         demo.On ? TypedResults.Ok(new Page<DemoAccountView>(await choices.AccountsAsync( http.Language()), null)) : Problems.Of(Refusals.NotFound, http);

@@ -29,8 +29,8 @@ internal static class PostEndpoints
     {
         var posts = routes.MapGroup("/api/posts").RequireAuthorization(Policies.Administrator).WithTags("Users");
         posts.MapGet("", async (Asking asking, PostQueries reads, int? organisation, string? state, string? cursor) =>
-            TypedResults.Ok(await reads.ListAsync(asking.Viewer, new PostQuery(organisation, state, cursor), asking.Language)));
-        posts.MapPost("accounts", HandOut);
+            TypedResults.Ok(await reads.ListAsync(asking.Viewer, new PostQuery(organisation, state, cursor), asking.Language))).Describe("ListPosts", "Posts with their holders");
+        posts.MapPost("accounts", HandOut).Describe("HandOutAccounts", "Give posts and accounts to many people");
     }
 
     private static async Task<Results<Ok<HandOutAnswer>, ProblemHttpResult>> HandOut(HandOutRequest request, Asking asking, AccountsInBulk bulk, PostQueries reads, Views views, HttpContext http)

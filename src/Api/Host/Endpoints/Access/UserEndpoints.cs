@@ -26,29 +26,29 @@ internal static class UserEndpoints
     public static void MapUsers(this IEndpointRouteBuilder routes)
     {
         var users = routes.MapGroup("/api/users").RequireAuthorization(Policies.Administrator).WithTags("Users");
-        users.MapGet("", async (Asking asking, UserQueries reads, string? q, string? state, string? cursor) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, new UserQuery(q, state, cursor), asking.Language)));
-        users.MapPost("search", async (UserQuery query, Asking asking, UserQueries reads) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language)));
+        users.MapGet("", async (Asking asking, UserQueries reads, string? q, string? state, string? cursor) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, new UserQuery(q, state, cursor), asking.Language))).Describe("ListUsers", "Accounts");
+        users.MapPost("search", async (UserQuery query, Asking asking, UserQueries reads) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language))).Describe("SearchUsers", "Search accounts");
         users.MapGet("protocol", async (Asking asking, UserQueries reads, int? person, string? act, string? cursor) =>
-            TypedResults.Ok(await reads.ProtocolAsync(asking.Viewer, person is { } id ? new PersonId(id) : null, cursor, asking.Language, act)));
-        users.MapGet("{person:int}", One);
-        users.MapPost("", (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName), asking, acts, reads, http));
-        users.MapPost("{person:int}/disable", (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http));
-        users.MapPost("{person:int}/enable", (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http));
-        users.MapPost("{person:int}/one-time-password", (int person, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads, http));
-        users.MapPost("{person:int}/subject", (int person, SubjectLinkRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads, http));
+            TypedResults.Ok(await reads.ProtocolAsync(asking.Viewer, person is { } id ? new PersonId(id) : null, cursor, asking.Language, act))).Describe("ListAuditLog", "The audit log, the newest first");
+        users.MapGet("{person:int}", One).Describe("GetUser", "A person's account, posts and absences");
+        users.MapPost("", (CreateRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new CreateAccount(new PersonId(request.Person ?? 0), request.UserName), asking, acts, reads, http)).Describe("CreateAccount", "Create an account");
+        users.MapPost("{person:int}/disable", (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new DisableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)).Describe("DisableAccount", "Disable an account");
+        users.MapPost("{person:int}/enable", (int person, UserReasonRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EnableAccount(new(person), request.Reason ?? ""), asking, acts, reads, http)).Describe("EnableAccount", "Enable an account");
+        users.MapPost("{person:int}/one-time-password", (int person, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new GiveOneTimePassword(new(person)), asking, acts, reads, http)).Describe("GiveOneTimePassword", "Give a one-time password");
+        users.MapPost("{person:int}/subject", (int person, SubjectLinkRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new LinkSubject(new(person), request.Issuer, request.Sub), asking, acts, reads, http)).Describe("LinkAccount", "Link an account to the identity provider");
         users.MapPost("{person:int}/posts", (int person, PostRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) =>
-            DoAsync(new GivePost(new(person), request.Role ?? "", new(request.Organisation ?? 0), request.From ?? default), asking, acts, reads, http));
-        users.MapPost("{person:int}/posts/{post:int}/end", (int person, int post, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads, http));
-        users.MapPost("{person:int}/absences", (int person, AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(Absence(new(person), request), asking, acts, reads, http));
-        users.MapPost("{person:int}/absences/{from}/end", (int person, DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads, http));
+            DoAsync(new GivePost(new(person), request.Role ?? "", new(request.Organisation ?? 0), request.From ?? default), asking, acts, reads, http)).Describe("GivePost", "Give a post");
+        users.MapPost("{person:int}/posts/{post:int}/end", (int person, int post, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndPost(new(person), post, request.To ?? default), asking, acts, reads, http)).Describe("EndPost", "End a post");
+        users.MapPost("{person:int}/absences", (int person, AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(Absence(new(person), request), asking, acts, reads, http)).Describe("NoteAbsence", "Note somebody's absence");
+        users.MapPost("{person:int}/absences/{from}/end", (int person, DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndAbsence(new(person), from, request.To ?? default), asking, acts, reads, http)).Describe("EndAbsence", "End somebody's absence");
 
         var own = routes.MapGroup("/api/account").RequireAuthorization(Policies.SignedIn).WithTags("Account");
-        own.MapGet("", async (Asking asking, UserQueries reads, HttpContext http) => await One(asking.Viewer.Person.Value, asking, reads, http));
-        own.MapPost("absences", (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads, http));
-        own.MapPost("absences/{from}/end", (DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndAbsence(asking.Viewer.Person, from, request.To ?? default), asking, acts, reads, http));
-        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) => AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens, http));
+        own.MapGet("", async (Asking asking, UserQueries reads, HttpContext http) => await One(asking.Viewer.Person.Value, asking, reads, http)).Describe("GetOwnAccount", "One's own account, posts and absences");
+        own.MapPost("absences", (AbsenceRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(Absence(asking.Viewer.Person, request), asking, acts, reads, http)).Describe("NoteOwnAbsence", "Note one's own absence");
+        own.MapPost("absences/{from}/end", (DateOnly from, EndRequest request, Asking asking, UserCommands acts, UserQueries reads, HttpContext http) => DoAsync(new EndAbsence(asking.Viewer.Person, from, request.To ?? default), asking, acts, reads, http)).Describe("EndOwnAbsence", "End one's own absence");
+        own.MapPost("sign-out-everywhere", (Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) => AnewAsync(new SignOutEverywhere(asking.Viewer.Person), asking, acts, tokens, http)).Describe("SignOutEverywhere", "End all of one's own sessions");
         routes.MapPost("/api/account/password", (PasswordRequest request, Asking asking, UserCommands acts, AccessTokens tokens, HttpContext http) =>
-            AnewAsync(new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? ""), asking, acts, tokens, http)).RequireAuthorization(Policies.Account).WithTags("Account");
+            AnewAsync(new ChangePassword(asking.Viewer.Person, request.Old ?? "", request.New ?? ""), asking, acts, tokens, http)).Describe("ChangePassword", "Change one's own password").RequireAuthorization(Policies.Account).WithTags("Account");
     }
 
     private static async Task<Results<Ok<UserView>, ProblemHttpResult>> One(int person, Asking asking, UserQueries reads, HttpContext http) =>

@@ -18,16 +18,16 @@ internal static class CampaignEndpoints
     public static void MapCampaigns(this IEndpointRouteBuilder routes)
     {
         var campaigns = routes.MapGroup("/api/campaigns").RequireAuthorization(Policies.SignedIn).WithTags("Campaigns");
-        campaigns.MapPost("", Open);
-        campaigns.MapGet("", List);
-        campaigns.MapGet("{id}", Board);
-        campaigns.MapGet("{id}/cases", SubCases);
-        campaigns.MapGet("{id}/excel", Excel);
-        campaigns.MapPost("{id}/stop", (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads, HttpContext http) => Stop(id, step, true, asking, acts, reads, http));
-        campaigns.MapPost("{id}/resume", (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads, HttpContext http) => Stop(id, step, false, asking, acts, reads, http));
-        campaigns.MapPost("{id}/milestones", Move);
-        campaigns.MapGet("{id}/reminders", Reminders);
-        campaigns.MapPost("{id}/reminders", Remind);
+        campaigns.MapPost("", Open).Describe("OpenCampaign", "Open the case of a campaign");
+        campaigns.MapGet("", List).Describe("ListCampaigns", "Campaigns, the latest first");
+        campaigns.MapGet("{id}", Board).Describe("GetBoard", "The board of a campaign");
+        campaigns.MapGet("{id}/cases", SubCases).Describe("ListSubCases", "The cases behind a number of the board");
+        campaigns.MapGet("{id}/excel", Excel).Describe("ExportBoard", "The board as a workbook");
+        campaigns.MapPost("{id}/stop", (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads, HttpContext http) => Stop(id, step, true, asking, acts, reads, http)).Describe("StopCampaign", "Stop opening the cases of a campaign");
+        campaigns.MapPost("{id}/resume", (string id, string? step, Asking asking, CampaignCommands acts, CampaignQueries reads, HttpContext http) => Stop(id, step, false, asking, acts, reads, http)).Describe("ResumeCampaign", "Go on opening the cases of a campaign");
+        campaigns.MapPost("{id}/milestones", Move).Describe("MoveMilestone", "Move a milestone to another day");
+        campaigns.MapGet("{id}/reminders", Reminders).Describe("PreviewReminders", "The reminders that units would get");
+        campaigns.MapPost("{id}/reminders", Remind).Describe("SendReminders", "Remind units of what they have not reached");
     }
 
     /// <param name="Milestone">its id</param>

@@ -35,37 +35,37 @@ internal static class CaseEndpoints
     public static void MapCases(this IEndpointRouteBuilder routes)
     {
         var cases = routes.MapGroup("/api/cases").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
-        cases.MapPost("", Open);
-        cases.MapGet("", List);
-        cases.MapGet("{id}", One);
-        cases.MapGet("{id}/events", Events);
-        cases.MapGet("{id}/history", HistoryOf);
-        cases.MapGet("{id}/content", ContentOf);
-        cases.MapGet("{id}/flowchart", FlowchartOf);
+        cases.MapPost("", Open).Describe("OpenCase", "Open a case");
+        cases.MapGet("", List).Describe("ListCases", "Cases, the newest first");
+        cases.MapGet("{id}", One).Describe("GetCase", "A case with its open work");
+        cases.MapGet("{id}/events", Events).Describe("ListCaseEvents", "The entries of a case with their events");
+        cases.MapGet("{id}/history", HistoryOf).Describe("GetCaseHistory", "The history of a case in sentences");
+        cases.MapGet("{id}/content", ContentOf).Describe("GetCaseContent", "What was typed into a case");
+        cases.MapGet("{id}/flowchart", FlowchartOf).Describe("GetCaseFlowchart", "The drawing with the way that a case has taken");
         cases.MapPost("{id}/withdraw", (string id, WithdrawRequest body, Asking asking, CaseCommands acts, CaseQueries reads, CaseClock clock, HttpContext http) =>
-            Act(id, asking, acts, reads, http, by => new Withdraw(body.Reason ?? "", body.On ?? clock.Today) { By = by, Data = body.Data }, may => may.Withdraw));
+            Act(id, asking, acts, reads, http, by => new Withdraw(body.Reason ?? "", body.On ?? clock.Today) { By = by, Data = body.Data }, may => may.Withdraw)).Describe("WithdrawCase", "Withdraw a case");
         cases.MapPost("{id}/suspend", (string id, ReasonRequest body, Asking asking, CaseCommands acts, CaseQueries reads, CaseClock clock, HttpContext http) =>
-            Act(id, asking, acts, reads, http, by => new Suspend(body.Reason ?? "", body.On ?? clock.Today) { By = by }, may => may.Suspend));
+            Act(id, asking, acts, reads, http, by => new Suspend(body.Reason ?? "", body.On ?? clock.Today) { By = by }, may => may.Suspend)).Describe("SuspendCase", "Suspend a case and its deadlines");
         cases.MapPost("{id}/resume", (string id, ReasonRequest body, Asking asking, CaseCommands acts, CaseQueries reads, CaseClock clock, HttpContext http) =>
-            Act(id, asking, acts, reads, http, by => new Resume(body.Reason ?? "", body.On ?? clock.Today) { By = by }, may => may.Resume));
-        cases.MapPost("{id}/reopen", (string id, Asking asking, CaseCommands acts, CaseQueries reads, HttpContext http) => Act(id, asking, acts, reads, http, by => new Reopen { By = by }, may => may.Reopen));
+            Act(id, asking, acts, reads, http, by => new Resume(body.Reason ?? "", body.On ?? clock.Today) { By = by }, may => may.Resume)).Describe("ResumeCase", "Resume a suspended case");
+        cases.MapPost("{id}/reopen", (string id, Asking asking, CaseCommands acts, CaseQueries reads, HttpContext http) => Act(id, asking, acts, reads, http, by => new Reopen { By = by }, may => may.Reopen)).Describe("ReopenCase", "Reopen the case of a period for a late entry");
         cases.MapPost("{id}/comment", (string id, CommentRequest body, Asking asking, CaseCommands acts, CaseQueries reads, HttpContext http) => string.IsNullOrWhiteSpace(body.Text)
             ? Refused(Refusal.At("text", "invalid", new("Đề nghị nhập ý kiến.", "Enter the remark.")), http)
-            : Act(id, asking, acts, reads, http, by => new AddComment(body.Text.Trim()) { By = by }, may => may.Comment));
+            : Act(id, asking, acts, reads, http, by => new AddComment(body.Text.Trim()) { By = by }, may => may.Comment)).Describe("CommentOnCase", "Add a remark to the history");
         cases.MapPost("{id}/move", (string id, MoveRequest body, Asking asking, CaseCommands acts, CaseQueries reads, CaseClock clock, HttpContext http) =>
-            Act(id, asking, acts, reads, http, by => new MoveCase(new OrganisationId(body.Organisation), body.Reason ?? "", body.On ?? clock.Today) { By = by, Data = body.Data }, may => may.Move));
+            Act(id, asking, acts, reads, http, by => new MoveCase(new OrganisationId(body.Organisation), body.Reason ?? "", body.On ?? clock.Today) { By = by, Data = body.Data }, may => may.Move)).Describe("MoveCase", "Move a case to another organisation");
         cases.MapPost("{id}/extend-deadline", (string id, ExtendRequest body, Asking asking, CaseCommands acts, CaseQueries reads, HttpContext http) =>
-            Act(id, asking, acts, reads, http, by => new ExtendDeadline(body.Deadline, body.WorkingDays, body.Reason ?? "") { By = by }, _ => true));
+            Act(id, asking, acts, reads, http, by => new ExtendDeadline(body.Deadline, body.WorkingDays, body.Reason ?? "") { By = by }, _ => true)).Describe("ExtendDeadline", "Extend a deadline");
         cases.MapPost("{id}/interrupt", (string id, InterruptRequest body, Asking asking, CaseCommands acts, CaseQueries reads, CaseClock clock, HttpContext http) =>
-            Act(id, asking, acts, reads, http, by => new RaiseInterrupt(body.Interrupt ?? "", body.Reason ?? "", body.On ?? clock.Today) { By = by, Data = body.Data }, may => may.Interrupts.Any(each => each.Id == body.Interrupt)));
+            Act(id, asking, acts, reads, http, by => new RaiseInterrupt(body.Interrupt ?? "", body.Reason ?? "", body.On ?? clock.Today) { By = by, Data = body.Data }, may => may.Interrupts.Any(each => each.Id == body.Interrupt))).Describe("InterruptCase", "Record an event that may come at any time");
         cases.MapPost("{id}/repair", (string id, RepairRequest body, Asking asking, CaseCommands acts, CaseQueries reads, HttpContext http) =>
-            Act(id, asking, acts, reads, http, by => new Repair(body.Token, body.Act, body.To, body.Reason ?? "") { By = by }, may => may.Repair)).RequireAuthorization(Policies.Administrator);
-        cases.MapPost("{id}/reassign", Reassign);
-        cases.MapPost("{id}/verify", Verify);
-        cases.MapPut("{id}/dossier/{code}", Tick);
+            Act(id, asking, acts, reads, http, by => new Repair(body.Token, body.Act, body.To, body.Reason ?? "") { By = by }, may => may.Repair)).Describe("RepairCase", "Get a case going again after a fault").RequireAuthorization(Policies.Administrator);
+        cases.MapPost("{id}/reassign", Reassign).Describe("ReassignWork", "Give open work to somebody else");
+        cases.MapPost("{id}/verify", Verify).Describe("VerifyCase", "Check the hash chain of a case");
+        cases.MapPut("{id}/dossier/{code}", Tick).Describe("TickDossierLine", "Tick a line of the dossier");
         cases.MapCircle();
         cases.MapScans();
-        routes.MapGet("/api/deadlines", Deadlines).RequireAuthorization(Policies.SignedIn).WithTags("Cases");
+        routes.MapGet("/api/deadlines", Deadlines).Describe("ListDeadlines", "Open deadlines, the earliest first").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
     }
 
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(OpenCaseRequest request, Asking asking, CaseCommands acts, CaseQueries reads, MemberQueries members, HttpContext http)

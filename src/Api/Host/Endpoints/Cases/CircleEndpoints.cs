@@ -14,8 +14,8 @@ internal static class CircleEndpoints
 
     public static void MapCircle(this RouteGroupBuilder cases)
     {
-        cases.MapGet("{id}/circle", One);
-        cases.MapPost("{id}/circle", Ask);
+        cases.MapGet("{id}/circle", One).Describe("GetCircle", "Who may know a need-to-know case, and who has looked at it");
+        cases.MapPost("{id}/circle", Ask).Describe("ChangeCircle", "Change who may know a need-to-know case");
     }
 
     private static async Task<Results<Ok<CircleView>, ProblemHttpResult>> One(string id, string? cursor, Asking asking, CircleQueries circles, HttpContext http) =>

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Designing;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Rules;
@@ -24,7 +25,7 @@ internal static class CheckEndpoints
     private const int MostSteps = 10_000;
 
     public static void MapChecks(this IEndpointRouteBuilder routes) =>
-        routes.MapPost("/api/designer/checks", Run).RequireAuthorization(Policies.Administrator).WithTags("Designer").WithMetadata(LargeDrawing.Limit);
+        routes.MapPost("/api/designer/checks", Run).Describe("CheckDrawing", "Find what is wrong with a drawing").RequireAuthorization(Policies.Administrator).WithTags("Designer").WithMetadata(LargeDrawing.Limit);
 
     private static Results<Ok<CheckAnswer>, ProblemHttpResult> Run(CheckRequest request, ReferenceDataCache register, CaseClock clock, HttpContext http)
     {

@@ -3,6 +3,7 @@ using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Rules;
@@ -20,10 +21,10 @@ internal static class DesignerEndpoints
     public static void MapDesigner(this IEndpointRouteBuilder routes)
     {
         var designer = routes.MapGroup("/api/designer").RequireAuthorization(Policies.Administrator).WithTags("Designer");
-        designer.MapGet("vocabulary", Words);
-        designer.MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null)));
-        designer.MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), http));
-        designer.MapPost("procedures/{id}/use-again", async (string id, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), http));
+        designer.MapGet("vocabulary", Words).Describe("GetVocabulary", "Everything that a drawing may choose from");
+        designer.MapGet("patterns", (Patterns patterns) => TypedResults.Ok(new Page<PatternView>(patterns.All, null))).Describe("ListPatterns", "Patterns to begin a procedure from");
+        designer.MapPost("procedures/{id}/stop", async (string id, StopRequest request, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.StopAsync(id, request.Reason, ActingUser.Of(asking.Viewer)), http)).Describe("RetireProcedure", "Stop using a procedure");
+        designer.MapPost("procedures/{id}/use-again", async (string id, Asking asking, Retiring retiring, HttpContext http) => Answer(await retiring.UseAgainAsync(id, ActingUser.Of(asking.Viewer)), http)).Describe("UseProcedureAgain", "Take a procedure back into use");
         designer.MapEditing();
         designer.MapPublishing();
     }

@@ -5,6 +5,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Register;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Designing;
@@ -47,16 +48,16 @@ internal static class EditingEndpoints
 
     public static void MapEditing(this RouteGroupBuilder designer)
     {
-        designer.MapGet("units", Units);
-        designer.MapGet("posts", Posts);
-        designer.MapPost("deadline", Preview);
+        designer.MapGet("units", Units).Describe("ListDesignerUnits", "Organisations to try a drawing with");
+        designer.MapGet("posts", Posts).Describe("ListDesignerPosts", "Who holds the posts that a drawing names");
+        designer.MapPost("deadline", Preview).Describe("TryDeadline", "Count a deadline on real dates");
         var procedure = designer.MapGroup("procedures/{id}");
-        procedure.MapPut("lock", async (string id, LockRequest? request, Asking asking, DefinitionLockStore locks) => TypedResults.Ok(Of(await locks.TakeAsync(id, asking.Viewer.Person, asking.Viewer.Name, request?.TakeOver == true))));
+        procedure.MapPut("lock", async (string id, LockRequest? request, Asking asking, DefinitionLockStore locks) => TypedResults.Ok(Of(await locks.TakeAsync(id, asking.Viewer.Person, asking.Viewer.Name, request?.TakeOver == true)))).Describe("LockProcedure", "Take or renew the lock for editing");
         procedure.MapDelete("lock", async (string id, Asking asking, DefinitionLockStore locks) =>
         {
             await locks.ReleaseAsync(id, asking.Viewer.Person);
             return TypedResults.NoContent();
-        });
+        }).Describe("UnlockProcedure", "Give the lock for editing back");
     }
 
     private static LockView Of(DefinitionLock held) => new(new LockHolder(held.Name), held.Mine, held.Until.InVietnam);

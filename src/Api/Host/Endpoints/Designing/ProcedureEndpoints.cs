@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Designing.Flowcharts;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -14,9 +15,9 @@ internal static class ProcedureEndpoints
     public static void MapProcedures(this IEndpointRouteBuilder routes)
     {
         var procedures = routes.MapGroup("/api/procedures").RequireAuthorization(Policies.SignedIn).WithTags("Procedures");
-        procedures.MapGet("", (Asking asking, ProcedureQueries reads) => TypedResults.Ok(new Page<ProcedureRowView>(reads.List(asking.Viewer, asking.Language), null)));
-        procedures.MapGet("{id}", One);
-        procedures.MapGet("{id}/flowchart", Drawing);
+        procedures.MapGet("", (Asking asking, ProcedureQueries reads) => TypedResults.Ok(new Page<ProcedureRowView>(reads.List(asking.Viewer, asking.Language), null))).Describe("ListProcedures", "The procedures in force");
+        procedures.MapGet("{id}", One).Describe("GetProcedure", "A procedure, and whether the caller may start it");
+        procedures.MapGet("{id}/flowchart", Drawing).Describe("GetProcedureFlowchart", "A procedure as it is drawn");
     }
 
     private static async Task<Results<Ok<ProcedureView>, ProblemHttpResult>> One(string id, Asking asking, ProcedureQueries reads, int? organisation, HttpContext http) =>

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Designing;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Designing;
@@ -22,12 +23,12 @@ internal static class PublishingEndpoints
     public static void MapPublishing(this RouteGroupBuilder designer)
     {
         var procedure = designer.MapGroup("procedures/{id}");
-        procedure.MapPost("publication-preview", Preview).WithMetadata(LargeDrawing.Limit);
-        procedure.MapPost("publications", Publish);
-        procedure.MapGet("publications/latest", Latest);
-        procedure.MapPost("publications/undo", Undo);
-        procedure.MapGet("versions", Versions);
-        procedure.MapPost("versions/{versionId}/restore", Restore);
+        procedure.MapPost("publication-preview", Preview).Describe("PreviewPublication", "What publishing would change").WithMetadata(LargeDrawing.Limit);
+        procedure.MapPost("publications", Publish).Describe("PublishProcedure", "Publish the draft");
+        procedure.MapGet("publications/latest", Latest).Describe("GetLatestPublication", "The latest publication and its moved cases");
+        procedure.MapPost("publications/undo", Undo).Describe("UndoPublication", "Undo the latest publication");
+        procedure.MapGet("versions", Versions).Describe("ListVersions", "The versions of a procedure");
+        procedure.MapPost("versions/{versionId}/restore", Restore).Describe("RestoreVersion", "Make an earlier version the draft");
     }
 
     private static async Task<Results<Ok<PreviewView>, ProblemHttpResult>> Preview(string id, PreviewRequest request, Asking asking, PublishingWork work, HttpContext http)

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Designing.Simulator;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Designing;
@@ -44,12 +45,12 @@ internal static class SimulatorEndpoints
     public static void MapSimulator(this IEndpointRouteBuilder routes)
     {
         var procedure = routes.MapGroup("/api/procedures/{id}").RequireAuthorization(Policies.Administrator).WithTags("Simulator").WithMetadata(LargeDrawing.Limit);
-        procedure.MapPost("simulate", Simulate);
-        procedure.MapPost("compare", Compare);
-        procedure.MapGet("scenarios", List);
-        procedure.MapPost("scenarios/run", RunAll);
-        procedure.MapPut("scenarios/{name}", Save);
-        procedure.MapDelete("scenarios/{name}", Delete);
+        procedure.MapPost("simulate", Simulate).Describe("SimulateProcedure", "Run a story through a procedure without storing anything");
+        procedure.MapPost("compare", Compare).Describe("CompareSimulations", "Run one story through two versions of a procedure");
+        procedure.MapGet("scenarios", List).Describe("ListScenarios", "The stories of a procedure");
+        procedure.MapPost("scenarios/run", RunAll).Describe("RunScenarios", "Run all stories of a procedure");
+        procedure.MapPut("scenarios/{name}", Save).Describe("SaveScenario", "Save a story");
+        procedure.MapDelete("scenarios/{name}", Delete).Describe("DeleteScenario", "Delete a saved story");
     }
 
     private static async Task<Results<Ok<SimulationView>, ProblemHttpResult>> Simulate(string id, SimulateRequest request, SimulatorDesk desk, Asking asking, HttpContext http)

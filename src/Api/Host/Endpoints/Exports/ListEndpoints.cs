@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Portal.Shared.Lists;
@@ -20,7 +21,7 @@ internal static class ListEndpoints
 
     public static void MapLists(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/lists/{list}/excel", OfApi).RequireAuthorization(Policies.SignedIn).WithTags("Lists");
+        routes.MapPost("/api/lists/{list}/excel", OfApi).Describe("ExportList", "A list as a workbook").RequireAuthorization(Policies.SignedIn).WithTags("Lists");
         routes.MapPost("/lists/{list}/excel/file", OfPage).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Figures;
 using Procedures.Api.Application.Figures.Forms;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -20,10 +21,10 @@ internal static class FigureEndpoints
     public static void MapFigures(this IEndpointRouteBuilder routes)
     {
         var figures = routes.MapGroup("/api/figures").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        figures.MapGet("", Board);
-        figures.MapGet("list/{figure}", List);
-        figures.MapPost("entries", Write);
-        routes.MapGet("/api/home", Home).RequireAuthorization(Policies.SignedIn).WithTags("Figures");
+        figures.MapGet("", Board).Describe("GetFigures", "The board of figures of an organisation");
+        figures.MapGet("list/{figure}", List).Describe("ListBehindFigure", "What a figure counts, one by one");
+        figures.MapPost("entries", Write).Describe("EnterFigure", "Enter a target or a number");
+        routes.MapGet("/api/home", Home).Describe("GetHome", "The first page of a leader").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
     }
 
     private static async Task<Results<Ok<FigureBoardView>, ProblemHttpResult>> Board(int? unit, string? period, string? by, Asking asking, FigureQueries figures, HttpContext http) =>

@@ -18,11 +18,11 @@ internal static class FormEndpoints
     public static void MapForms(this IEndpointRouteBuilder routes)
     {
         var forms = routes.MapGroup("/api/figures/forms").RequireAuthorization(Policies.SignedIn).WithTags("Figures");
-        forms.MapGet("", One);
-        forms.MapPost("excel", ExcelOfApi);
-        forms.MapGet("word", Word);
-        forms.MapPost("lock", Lock);
-        forms.MapPost("reopen", Reopen);
+        forms.MapGet("", One).Describe("GetReportForms", "The report forms of a period");
+        forms.MapPost("excel", ExcelOfApi).Describe("ExportReportForms", "The report forms as a workbook");
+        forms.MapGet("word", Word).Describe("DownloadHalfYearReport", "The figures of a half-year as a Word file");
+        forms.MapPost("lock", Lock).Describe("LockFigures", "Lock the figures of a period");
+        forms.MapPost("reopen", Reopen).Describe("ReopenFigures", "Reopen locked figures");
         // whoever takes it is noted: a link that a browser follows by itself takes nothing
         routes.MapPost("/figures/forms/file", ExcelOfPage).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         routes.MapGet("/figures/half-year/file", Word).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();

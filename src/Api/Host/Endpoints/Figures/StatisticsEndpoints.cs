@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Figures.Statistics;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -13,9 +14,9 @@ internal static class StatisticsEndpoints
     public static void MapStatistics(this IEndpointRouteBuilder routes)
     {
         var statistics = routes.MapGroup("/api/statistics").RequireAuthorization(Policies.SignedIn).WithTags("Statistics");
-        statistics.MapGet("steps", Steps);
+        statistics.MapGet("steps", Steps).Describe("GetStepStatistics", "How long the steps of a procedure take");
         statistics.MapGet("discipline", async (Asking asking, DisciplineFigures figures, HttpContext http) =>
-            new Page<DisciplineHalfYear>(await figures.OfProvinceAsync(asking.Viewer, asking.Language, http.RequestAborted), null));
+            new Page<DisciplineHalfYear>(await figures.OfProvinceAsync(asking.Viewer, asking.Language, http.RequestAborted), null)).Describe("GetDisciplineFigures", "Sanctions of the province by half-year");
     }
 
     private static async Task<Results<Ok<StepStatisticsView>, ProblemHttpResult>> Steps(string procedure, string? version, Asking asking, StepStatistics reads, HttpContext http) =>

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.OfficeFiles.Excel;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Portal.Access;
@@ -24,20 +25,20 @@ internal static class ImportEndpoints
     public static void MapImports(this IEndpointRouteBuilder routes)
     {
         var imports = routes.MapGroup("/api/imports").RequireAuthorization(Policies.SignedIn).WithTags("Imports");
-        imports.MapGet("", List);
-        imports.MapPost("", Upload).WithMetadata(new NoServerLimit()).Accepts<Stream>("application/octet-stream");
-        imports.MapGet("{number:int}", One);
-        imports.MapGet("{number:int}/rows", Rows);
-        imports.MapGet("{number:int}/errors", Errors);
+        imports.MapGet("", List).Describe("ListImports", "Imports, the newest first");
+        imports.MapPost("", Upload).Describe("UploadImport", "Upload a list of members or organisations").WithMetadata(new NoServerLimit()).Accepts<Stream>("application/octet-stream");
+        imports.MapGet("{number:int}", One).Describe("GetImport", "An import with its preview");
+        imports.MapGet("{number:int}/rows", Rows).Describe("ListImportRows", "The lines of an import");
+        imports.MapGet("{number:int}/errors", Errors).Describe("DownloadImportErrors", "The lines that could not be taken, as a workbook");
         routes.MapGet("/imports/{number:int}/errors", Errors).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         imports.MapPost("{number:int}/answers", async (int number, AnswersRequest request, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, await acts.AnswerAsync(asking.Viewer, number, request.Answers ?? []), asking, reads, http));
+            await AnswerAsync(number, await acts.AnswerAsync(asking.Viewer, number, request.Answers ?? []), asking, reads, http)).Describe("AnswerImport", "Answer the questions of an import");
         imports.MapPost("{number:int}/confirm", async (int number, ConfirmRequest request, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, (await acts.ConfirmAsync(asking.Viewer, number, request.Version)).Refusal, asking, reads, http));
+            await AnswerAsync(number, (await acts.ConfirmAsync(asking.Viewer, number, request.Version)).Refusal, asking, reads, http)).Describe("ConfirmImport", "Write an import into the register");
         imports.MapPost("{number:int}/undo", async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, (await acts.UndoAsync(asking.Viewer, number)).Refusal, asking, reads, http));
+            await AnswerAsync(number, (await acts.UndoAsync(asking.Viewer, number)).Refusal, asking, reads, http)).Describe("UndoImport", "Take a confirmed import back");
         imports.MapPost("{number:int}/leave", async (int number, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>
-            await AnswerAsync(number, await acts.LeaveAsync(asking.Viewer, number), asking, reads, http));
+            await AnswerAsync(number, await acts.LeaveAsync(asking.Viewer, number), asking, reads, http)).Describe("LeaveImport", "Give an import up");
     }
 
     private static async Task<Results<Ok<Page<ImportView>>, ProblemHttpResult>> List(string? kind, Asking asking, ImportCommands acts, ImportQueries reads, HttpContext http) =>

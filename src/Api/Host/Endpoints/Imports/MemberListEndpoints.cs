@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Exports;
 using Procedures.Api.Application.Imports;
 using Procedures.Api.Host.Endpoints.Exports;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Imports;
@@ -13,7 +14,7 @@ internal static class MemberListEndpoints
     /// <param name="Purpose">what a list of many people is for</param>
     public sealed record MemberListRequest(int? Organisation = null, string? State = null, string? Q = null, string? Purpose = null);
 
-    public static void MapMemberLists(this IEndpointRouteBuilder routes) => routes.MapPost("/api/members/excel", Take).RequireAuthorization(Policies.SignedIn).WithTags("Members");
+    public static void MapMemberLists(this IEndpointRouteBuilder routes) => routes.MapPost("/api/members/excel", Take).Describe("ExportMembers", "Members as a workbook").RequireAuthorization(Policies.SignedIn).WithTags("Members");
 
     private static Task<Results<FileStreamHttpResult, ProblemHttpResult>> Take(MemberListRequest request, Asking asking, TakenLists lists, HttpContext http) => ListEndpoints.AnswerAsync(
         MemberList.Members, new([new("organisation", request.Organisation?.ToString(CultureInfo.InvariantCulture)), new("state", request.State), new(ListFilter.Words, request.Q)]), request.Purpose, asking, lists, http);

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Host.Endpoints.Exports;
+using Procedures.Api.Host.Http;
 using Procedures.Api.OfficeFiles.Imports;
 using Procedures.Api.Portal.Access;
 using Procedures.Organisations.Matching;
@@ -13,8 +14,8 @@ internal static class SampleFileEndpoints
     public static void MapSampleFiles(this IEndpointRouteBuilder routes)
     {
         var templates = routes.MapGroup("/imports/templates").RequireAuthorization(Policies.SignedIn).WithTags("Imports");
-        templates.MapGet("members", () => Download("mau-danh-sach-dang-vien.xlsx", ListKind.Members));
-        templates.MapGet("organisations", () => Download("mau-danh-sach-to-chuc-dang.xlsx", ListKind.Organisations));
+        templates.MapGet("members", () => Download("mau-danh-sach-dang-vien.xlsx", ListKind.Members)).Describe("DownloadMemberSample", "A sample file for importing members");
+        templates.MapGet("organisations", () => Download("mau-danh-sach-to-chuc-dang.xlsx", ListKind.Organisations)).Describe("DownloadOrganisationSample", "A sample file for importing organisations");
     }
 
     private static async Task<FileStreamHttpResult> Download(string name, ListKind kind) => (await SheetAnswers.DownloadAsync(to =>

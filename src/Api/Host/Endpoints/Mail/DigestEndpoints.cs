@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Mail;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Mail;
@@ -12,8 +13,8 @@ internal static class DigestEndpoints
     public static void MapDigest(this IEndpointRouteBuilder routes)
     {
         var digest = routes.MapGroup("/api/digest").RequireAuthorization(Policies.SignedIn).WithTags("Mail");
-        digest.MapGet("", async (Asking asking, DigestQueries digests) => TypedResults.Ok(await digests.ViewAsync(asking.Viewer, asking.Language)));
-        digest.MapPut("", SwitchAsync);
+        digest.MapGet("", async (Asking asking, DigestQueries digests) => TypedResults.Ok(await digests.ViewAsync(asking.Viewer, asking.Language))).Describe("GetDigest", "A leader's digest of today");
+        digest.MapPut("", SwitchAsync).Describe("SwitchDigest", "Switch one's own digest on or off");
     }
 
     private static async Task<Ok<DigestView>> SwitchAsync(DigestSwitch wanted, Asking asking, DigestQueries digests)

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Meetings;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 
 namespace Procedures.Api.Host.Endpoints.Meetings;
@@ -8,7 +9,7 @@ namespace Procedures.Api.Host.Endpoints.Meetings;
 internal static class MeetingEndpoints
 {
     public static void MapMeetings(this IEndpointRouteBuilder routes) =>
-        routes.MapGroup("/api/meetings").RequireAuthorization(Policies.SignedIn).WithTags("Meetings").MapGet("figures", Figures);
+        routes.MapGroup("/api/meetings").RequireAuthorization(Policies.SignedIn).WithTags("Meetings").MapGet("figures", Figures).Describe("GetMeetingFigures", "How cells keep their meetings");
 
     /// <param name="year">the year of the case clock when it is not given</param>
     private static async Task<Ok<MeetingFiguresView>> Figures(int? year, int? organisation, Asking asking, MeetingFigures figures, HttpContext http) =>

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Cases;
@@ -18,8 +19,8 @@ internal static class FileEndpoints
     {
         var files = routes.MapGroup("/api/files").RequireAuthorization(Policies.SignedIn).WithTags("Files");
         // the limit is Files:MaxBytes, checked while the body is read; the server's own general limit would come first
-        files.MapPost("", Upload).WithMetadata(new NoServerLimit()).Accepts<Stream>("application/octet-stream");
-        files.MapGet("{id}", Download);
+        files.MapPost("", Upload).Describe("UploadFile", "Upload a file for a step to name").WithMetadata(new NoServerLimit()).Accepts<Stream>("application/octet-stream");
+        files.MapGet("{id}", Download).Describe("DownloadFile", "A file of a case");
         routes.MapGet("/files/{id}", Download).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
     }
 

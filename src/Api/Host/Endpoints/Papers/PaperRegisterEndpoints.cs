@@ -25,21 +25,21 @@ internal static class PaperRegisterEndpoints
     public static void MapPaperRegister(this IEndpointRouteBuilder routes)
     {
         var papers = routes.MapGroup("/api/papers").RequireAuthorization(Policies.SignedIn).WithTags("Papers");
-        papers.MapGet("", Page);
-        papers.MapGet("books", Books);
+        papers.MapGet("", Page).Describe("ListPapers", "A page of a book of papers");
+        papers.MapGet("books", Books).Describe("ListPaperBooks", "The books of papers of an issuer");
         papers.MapPost("note", (NoteRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.NoteAsync(asking.Viewer, Place(of.Organisation, of.Series, of.Book),
-            new(of.Numbers ?? "", of.State ?? "", of.Date, of.Kind, of.About, of.Signer, of.Recipients, of.KeptAt, of.Remark, of.Sure), http.IdempotencyOf(asking.Viewer)), http));
-        papers.MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.HoldAsync(asking.Viewer, Place(of.Organisation, of.Series, null), of.Reason, http.IdempotencyOf(asking.Viewer)), http));
-        papers.MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.CancelAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, http.IdempotencyOf(asking.Viewer)), http));
+            new(of.Numbers ?? "", of.State ?? "", of.Date, of.Kind, of.About, of.Signer, of.Recipients, of.KeptAt, of.Remark, of.Sure), http.IdempotencyOf(asking.Viewer)), http)).Describe("NotePaper", "Note what became of numbers");
+        papers.MapPost("hold", (HoldRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.HoldAsync(asking.Viewer, Place(of.Organisation, of.Series, null), of.Reason, http.IdempotencyOf(asking.Viewer)), http)).Describe("HoldPaperNumber", "Hold the next number");
+        papers.MapPost("cancel", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.CancelAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, http.IdempotencyOf(asking.Viewer)), http)).Describe("CancelPaper", "Cancel a paper that has not gone out");
         papers.MapPost("correct", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) =>
-            AnswerAsync(acts.CorrectAsync(asking.Viewer, Place(of), of.Number ?? "", new(of.About, of.Recipients, of.KeptAt, of.Reason), of.Version, http.IdempotencyOf(asking.Viewer)), http));
-        papers.MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.RevokeAsync(asking.Viewer, Place(of), of.Number ?? "", of.By, http.IdempotencyOf(asking.Viewer)), http));
-        papers.MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.DropAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, http.IdempotencyOf(asking.Viewer)), http));
-        papers.MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.AttachAsync(asking.Viewer, Place(of), of.Number ?? "", of.File, http.IdempotencyOf(asking.Viewer)), http));
-        papers.MapGet("scan", Scan);
+            AnswerAsync(acts.CorrectAsync(asking.Viewer, Place(of), of.Number ?? "", new(of.About, of.Recipients, of.KeptAt, of.Reason), of.Version, http.IdempotencyOf(asking.Viewer)), http)).Describe("CorrectPaperLine", "Correct a line of a book");
+        papers.MapPost("revoke", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.RevokeAsync(asking.Viewer, Place(of), of.Number ?? "", of.By, http.IdempotencyOf(asking.Viewer)), http)).Describe("RevokePaper", "Note that another paper revokes one");
+        papers.MapPost("drop", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.DropAsync(asking.Viewer, Place(of), of.Number ?? "", of.Reason, http.IdempotencyOf(asking.Viewer)), http)).Describe("DropPaperLine", "Drop a line that was written by mistake");
+        papers.MapPost("scan", (NumberRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.AttachAsync(asking.Viewer, Place(of), of.Number ?? "", of.File, http.IdempotencyOf(asking.Viewer)), http)).Describe("AttachPaperScan", "Attach the scan of a paper from elsewhere");
+        papers.MapGet("scan", Scan).Describe("DownloadPaperScan", "The scan of a paper from elsewhere");
         routes.MapGet("/papers/scan", Scan).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         routes.MapGet("/papers/print/word", Printed).RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
-        papers.MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.CloseAsync(asking.Viewer, Place(of.Organisation, of.Series, of.Book), http.IdempotencyOf(asking.Viewer)), http));
+        papers.MapPost("close", (CloseRequest of, Asking asking, PaperCommands acts, HttpContext http) => AnswerAsync(acts.CloseAsync(asking.Viewer, Place(of.Organisation, of.Series, of.Book), http.IdempotencyOf(asking.Viewer)), http)).Describe("ClosePaperBook", "Close a book of papers");
     }
 
     private static async Task<Results<Ok<PaperBookPage>, ProblemHttpResult>> Page(

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Papers;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -16,8 +17,8 @@ internal static class TemplateEndpoints
     public static void MapTemplates(this IEndpointRouteBuilder routes)
     {
         var templates = routes.MapGroup("/api/rules/template/{key}").RequireAuthorization(Policies.Rules).WithTags("Rules");
-        templates.MapPost("try", Try);
-        templates.MapGet("cases", (string key, Asking asking, TemplateTrials trials, HttpContext http) => trials.CasesAsync(asking.Viewer, key, http.RequestAborted));
+        templates.MapPost("try", Try).Describe("TryTemplate", "Print a paper with a template that is being written");
+        templates.MapGet("cases", (string key, Asking asking, TemplateTrials trials, HttpContext http) => trials.CasesAsync(asking.Viewer, key, http.RequestAborted)).Describe("ListTemplateCases", "Cases on which a template can be tried");
     }
 
     private static async Task<Results<Ok<TemplateTrialView>, ProblemHttpResult>> Try(string key, TemplateTrialRequest request, Asking asking, TemplateTrials trials, HttpContext http)

@@ -1,6 +1,7 @@
 using Procedures.Api.Application.Papers;
 using Procedures.Api.Application.WorkItems;
 using Procedures.Api.Host.Endpoints.Cases;
+using Procedures.Api.Host.Http;
 using Procedures.Api.OfficeFiles.Word;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Rules;
@@ -18,7 +19,7 @@ internal static class WordEndpoints
 {
     public static void MapWordFiles(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/api/cases/{id}/papers/{paper}/word", OfCase).RequireAuthorization(Policies.SignedIn).WithTags("Cases");
+        routes.MapGet("/api/cases/{id}/papers/{paper}/word", OfCase).Describe("DownloadPaperAsWord", "A paper of a case as a Word file").RequireAuthorization(Policies.SignedIn).WithTags("Cases");
         var pages = routes.MapGroup("").RequireAuthorization(Policies.SignedIn).ExcludeFromDescription();
         pages.MapGet("/cases/{id}/papers/{paper}/word", OfCase);
         pages.MapGet("/work-items/{id}/preview/word", OfDraft);

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Shared;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -13,9 +14,9 @@ internal static class RatingEndpoints
     public static void MapRatings(this IEndpointRouteBuilder routes)
     {
         var ratings = routes.MapGroup("/api/ratings").RequireAuthorization(Policies.SignedIn).WithTags("Ratings");
-        ratings.MapGet("", List);
-        ratings.MapGet("figures", Figures);
-        ratings.MapGet("due", Due);
+        ratings.MapGet("", List).Describe("ListRatings", "The ratings behind a figure");
+        ratings.MapGet("figures", Figures).Describe("GetRatingFigures", "The ratings of a year, counted");
+        ratings.MapGet("due", Due).Describe("ListDueAwards", "Who may be due for an award");
     }
 
     /// <param name="by">unit, level, kind or area</param>

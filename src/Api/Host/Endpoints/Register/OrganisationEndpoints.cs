@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Ratings;
 using Procedures.Api.Application.Register;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -13,16 +14,16 @@ internal static class OrganisationEndpoints
     public static void MapOrganisations(this IEndpointRouteBuilder routes)
     {
         var organisations = routes.MapGroup("/api/organisations").RequireAuthorization(Policies.SignedIn).WithTags("Organisations");
-        organisations.MapGet("", (Asking asking, OrganisationQueries reads, int? parent, string? q, string? cursor) => TypedResults.Ok(reads.List(asking.Viewer, parent, q, cursor, asking.Language)));
-        organisations.MapGet("{id:int}", One);
+        organisations.MapGet("", (Asking asking, OrganisationQueries reads, int? parent, string? q, string? cursor) => TypedResults.Ok(reads.List(asking.Viewer, parent, q, cursor, asking.Language))).Describe("ListOrganisations", "Organisations within the caller's reach");
+        organisations.MapGet("{id:int}", One).Describe("GetOrganisation", "An organisation with its posts");
         routes.MapRegister();
         routes.MapProposals();
 
         var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         members.MapGet("", async (Asking asking, MemberQueries reads, int? organisation, string? state, string? q, string? cursor) =>
-            TypedResults.Ok(await reads.SearchAsync(asking.Viewer, new MemberQuery(organisation, state, q, cursor), asking.Language)));
-        members.MapPost("search", async (MemberQuery query, Asking asking, MemberQueries reads) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language)));
-        members.MapGet("{id:int}", Member);
+            TypedResults.Ok(await reads.SearchAsync(asking.Viewer, new MemberQuery(organisation, state, q, cursor), asking.Language))).Describe("ListMembers", "Members within the caller's reach");
+        members.MapPost("search", async (MemberQuery query, Asking asking, MemberQueries reads) => TypedResults.Ok(await reads.SearchAsync(asking.Viewer, query, asking.Language))).Describe("SearchMembers", "Search members");
+        members.MapGet("{id:int}", Member).Describe("GetMember", "A member's record");
     }
 
     private static async Task<Results<Ok<OrganisationView>, ProblemHttpResult>> One(int id, Asking asking, OrganisationQueries reads, HttpContext http) =>

@@ -20,13 +20,13 @@ internal static class ProposalEndpoints
 
     public static void MapProposals(this IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/members/{id:int}/propose", Propose).RequireAuthorization(Policies.SignedIn).WithTags("Members");
+        routes.MapPost("/api/members/{id:int}/propose", Propose).Describe("ProposeMemberCorrection", "Propose a correction of a member's record").RequireAuthorization(Policies.SignedIn).WithTags("Members");
         var proposals = routes.MapGroup("/api/proposals").RequireAuthorization(Policies.SignedIn).WithTags("Members");
-        proposals.MapGet("", async (Asking asking, ProposalCommands reads) => TypedResults.Ok(new Page<ProposalView>([.. await reads.WaitingAsync(asking.Viewer, asking.Language)], null)));
+        proposals.MapGet("", async (Asking asking, ProposalCommands reads) => TypedResults.Ok(new Page<ProposalView>([.. await reads.WaitingAsync(asking.Viewer, asking.Language)], null))).Describe("ListProposals", "Proposed corrections that wait for the caller");
         proposals.MapPost("{id:long}/accept", async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> (long id, Asking asking, ProposalCommands acts, HttpContext http) =>
-            Answer(await acts.AcceptAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer)), asking, http));
+            Answer(await acts.AcceptAsync(asking.Viewer, id, http.IdempotencyOf(asking.Viewer)), asking, http)).Describe("AcceptProposal", "Correct the register as proposed");
         proposals.MapPost("{id:long}/decline", async Task<Results<NoContent, ProblemHttpResult>> (long id, DeclineRequest request, Asking asking, ProposalCommands acts, HttpContext http) =>
-            await acts.DeclineAsync(asking.Viewer, id, request.Reason) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent());
+            await acts.DeclineAsync(asking.Viewer, id, request.Reason) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent()).Describe("DeclineProposal", "Decline a proposed correction");
     }
 
     private static async Task<Results<Ok<ProposalAnswer>, ProblemHttpResult>> Propose(int id, Dictionary<string, JsonElement> body, Asking asking, ProposalCommands acts, MemberQueries reads, HttpContext http)

@@ -25,11 +25,11 @@ internal static class RegisterEndpoints
     public static void MapRegister(this IEndpointRouteBuilder routes)
     {
         var organisations = routes.MapGroup("/api/organisations").RequireAuthorization(Policies.SignedIn).WithTags("Organisations");
-        organisations.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, OrganisationQueries reads, HttpContext http) => OrganisationAsync(0, "add", body, preview, asking, acts, reads, http));
-        organisations.MapPost("{id:int}/{act:regex(^(correct|change|move|end)$)}", OrganisationAsync);
+        organisations.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, OrganisationQueries reads, HttpContext http) => OrganisationAsync(0, "add", body, preview, asking, acts, reads, http)).Describe("AddOrganisation", "Add an organisation");
+        organisations.MapPost("{id:int}/{act:regex(^(correct|change|move|end)$)}", OrganisationAsync).Describe("ChangeOrganisation", "Edit, move or end an organisation");
         var members = routes.MapGroup("/api/members").RequireAuthorization(Policies.SignedIn).WithTags("Members");
-        members.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, MemberStore reads, HttpContext http) => MemberAsync(0, "add", body, preview, asking, acts, reads, http));
-        members.MapPost("{id:int}/{act:regex(^(correct|change|move|recognise|end)$)}", MemberAsync);
+        members.MapPost("", (Dictionary<string, JsonElement> body, bool? preview, Asking asking, RegisterCommands acts, MemberStore reads, HttpContext http) => MemberAsync(0, "add", body, preview, asking, acts, reads, http)).Describe("AddMember", "Add a person to the register");
+        members.MapPost("{id:int}/{act:regex(^(correct|change|move|recognise|end)$)}", MemberAsync).Describe("ChangeMember", "Change a member's record");
     }
 
     private static async Task<Results<Ok<RegisterActAnswer>, ProblemHttpResult>> OrganisationAsync(

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Rules;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -13,11 +14,11 @@ internal static class CalendarEndpoints
     public static void MapCalendars(this IEndpointRouteBuilder routes)
     {
         var calendars = routes.MapGroup("/api/calendars").WithTags("Calendars");
-        calendars.MapGet("", Year).RequireAuthorization(Policies.SignedIn);
-        calendars.MapPost("preview", Preview).RequireAuthorization(Policies.Administrator);
-        calendars.MapPost("", Enter).RequireAuthorization(Policies.Administrator);
-        calendars.MapDelete("{day}", Remove).RequireAuthorization(Policies.Administrator);
-        calendars.MapGet("changes/{id}", Change).RequireAuthorization(Policies.Administrator);
+        calendars.MapGet("", Year).Describe("GetCalendar", "The working calendar").RequireAuthorization(Policies.SignedIn);
+        calendars.MapPost("preview", Preview).Describe("PreviewCalendarChange", "The deadlines that a change of the calendar would move").RequireAuthorization(Policies.Administrator);
+        calendars.MapPost("", Enter).Describe("ChangeCalendarDay", "Enter a day off or a working day").RequireAuthorization(Policies.Administrator);
+        calendars.MapDelete("{day}", Remove).Describe("RemoveCalendarDay", "Remove an entered day").RequireAuthorization(Policies.Administrator);
+        calendars.MapGet("changes/{id}", Change).Describe("GetCalendarChange", "How far the deadlines have followed a change").RequireAuthorization(Policies.Administrator);
     }
 
     private static async Task<Results<Ok<CalendarView>, ProblemHttpResult>> Year(Asking asking, CalendarCommands calendars, CaseClock clock, HttpContext http, int? year, int? organisation) =>

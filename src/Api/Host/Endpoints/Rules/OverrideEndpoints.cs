@@ -4,6 +4,7 @@ using Procedures.Api.Application.Cases;
 using Procedures.Api.Application.Rules;
 using Procedures.Api.Application.Shared;
 using Procedures.Api.Application.WorkItems;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Rules;
 using Procedures.Api.Portal.Shared.Http;
@@ -28,18 +29,18 @@ internal static class OverrideEndpoints
     public static void MapOverrides(this IEndpointRouteBuilder routes)
     {
         var rules = routes.MapGroup("/api/rules").WithTags("Rules");
-        rules.MapGet("", List).RequireAuthorization(Policies.SignedIn);
-        rules.MapGet("kinds", (Asking asking, OverrideQueries own) => own.Kinds(asking.Language)).RequireAuthorization(Policies.SignedIn);
-        rules.MapGet("changed", (Asking asking, OverrideQueries own) => own.Changed(asking.Viewer, asking.Language)).RequireAuthorization(Policies.Rules);
-        rules.MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange)).RequireAuthorization(Policies.Rules);
-        rules.MapPost("import/preview", Look).RequireAuthorization(Policies.Rules);
-        rules.MapPost("import", Take).RequireAuthorization(Policies.Rules);
-        rules.MapGet("{kind}/{key}", One).RequireAuthorization(Policies.SignedIn);
-        rules.MapGet("{kind}/{key}/form", Form).RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}/{key}/preview", Preview).RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}/{key}", Enter).RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}/{key}/keep", Keep).RequireAuthorization(Policies.Rules);
-        rules.MapPost("{kind}", New).RequireAuthorization(Policies.Rules);
+        rules.MapGet("", List).Describe("ListRules", "Rules and other content that an office may override").RequireAuthorization(Policies.SignedIn);
+        rules.MapGet("kinds", (Asking asking, OverrideQueries own) => own.Kinds(asking.Language)).Describe("ListRuleKinds", "The kinds of content that an office may override").RequireAuthorization(Policies.SignedIn);
+        rules.MapGet("changed", (Asking asking, OverrideQueries own) => own.Changed(asking.Viewer, asking.Language)).Describe("ListChangedRules", "Overridden content that a later release has changed").RequireAuthorization(Policies.Rules);
+        rules.MapGet("export", (OverrideExchange exchange) => OverrideFiles.Download(exchange)).Describe("ExportOverrides", "All overrides as one file").RequireAuthorization(Policies.Rules);
+        rules.MapPost("import/preview", Look).Describe("PreviewOverrideImport", "What a file of overrides would bring").RequireAuthorization(Policies.Rules);
+        rules.MapPost("import", Take).Describe("ImportOverrides", "Import a file of overrides").RequireAuthorization(Policies.Rules);
+        rules.MapGet("{kind}/{key}", One).Describe("GetRule", "What holds of one rule, and since when").RequireAuthorization(Policies.SignedIn);
+        rules.MapGet("{kind}/{key}/form", Form).Describe("GetRuleForm", "The form that changes a rule").RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}/{key}/preview", Preview).Describe("PreviewOverride", "What an override would change").RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}/{key}", Enter).Describe("OverrideRule", "Override a rule from a day on").RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}/{key}/keep", Keep).Describe("KeepOverride", "Keep an override although the shipped rule has changed").RequireAuthorization(Policies.Rules);
+        rules.MapPost("{kind}", New).Describe("AddRule", "Add content of the office's own").RequireAuthorization(Policies.Rules);
     }
 
     private static Task<Page<OverrideItemView>> List(Asking asking, OverrideQueries own, string? kind, string? q, string? state, string? only, string? procedure, string? cursor) =>

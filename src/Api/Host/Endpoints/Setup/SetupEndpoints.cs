@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Setup;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -18,15 +19,15 @@ internal static class SetupEndpoints
     public static void MapSetup(this IEndpointRouteBuilder routes)
     {
         var begin = routes.MapGroup("/api/begin").RequireAuthorization(Policies.Administrator).WithTags("Begin");
-        begin.MapGet("", async (Asking asking, SetupQueries reads) => TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language)));
-        begin.MapPost("later", async (SetupQueries reads) => { await reads.GoOnLaterAsync(); return TypedResults.NoContent(); });
-        begin.MapPost("trial-mail", Try);
-        begin.MapGet("first-days/{procedure}", Look);
-        begin.MapPost("first-days/{procedure}", Set);
-        begin.MapGet("switches", (Asking asking, SwitchCommands acts) => TypedResults.Ok(acts.List(asking.Language)));
-        begin.MapPost("switches", SwitchOn);
-        begin.MapGet("paper-books/{organisation:int}", Books);
-        begin.MapPost("paper-books/{organisation:int}", SetBooks);
+        begin.MapGet("", async (Asking asking, SetupQueries reads) => TypedResults.Ok(await reads.LinesAsync(asking.Viewer, asking.Language))).Describe("GetSetup", "The steps of the setup, and which are done");
+        begin.MapPost("later", async (SetupQueries reads) => { await reads.GoOnLaterAsync(); return TypedResults.NoContent(); }).Describe("PutSetupOff", "Go on with the setup later");
+        begin.MapPost("trial-mail", Try).Describe("SendTrialMail", "Send a trial mail");
+        begin.MapGet("first-days/{procedure}", Look).Describe("GetFirstDay", "From which day a procedure opens cases by itself");
+        begin.MapPost("first-days/{procedure}", Set).Describe("SetFirstDay", "Set the first day of a procedure");
+        begin.MapGet("switches", (Asking asking, SwitchCommands acts) => TypedResults.Ok(acts.List(asking.Language))).Describe("ListSwitches", "Procedures that an order switches on");
+        begin.MapPost("switches", SwitchOn).Describe("SwitchProceduresOn", "Switch procedures on");
+        begin.MapGet("paper-books/{organisation:int}", Books).Describe("GetLastPaperNumbers", "The last numbers in an issuer's books of papers");
+        begin.MapPost("paper-books/{organisation:int}", SetBooks).Describe("SetLastPaperNumbers", "Say which numbers an issuer has used already");
     }
 
     private static async Task<Results<Ok<MailTrialView>, ProblemHttpResult>> Try(TrialRequest request, Asking asking, MailTrial trial, HttpContext http)

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Procedures.Api.Application.Access;
 using Procedures.Api.Application.Timers;
+using Procedures.Api.Host.Http;
 using Procedures.Api.Portal.Access;
 using Procedures.Api.Portal.Shared.Http;
 using Procedures.Api.Storage.Running;
@@ -22,7 +23,7 @@ internal static partial class ClockEndpoints
     private const int Morning = 8;
     private const int MostYears = 30;
 
-    public static void MapClock(this IEndpointRouteBuilder routes) => routes.MapPost("/api/simulation/clock", Move).RequireAuthorization(Policies.SignedIn).WithTags("Demo");
+    public static void MapClock(this IEndpointRouteBuilder routes) => routes.MapPost("/api/simulation/clock", Move).Describe("MoveClock", "Move the clock of a demo forward").RequireAuthorization(Policies.SignedIn).WithTags("Demo");
 
     private static async Task<Results<Ok<ClockAnswer>, ProblemHttpResult>> Move(ClockRequest request, Asking asking, DemoMode demo, CaseClock clock, [FromServices] IClockAdvance advance, HttpContext http)
     {

@@ -19,12 +19,12 @@ internal static class BulkEndpoints
     public static void MapBulk(this RouteGroupBuilder items)
     {
         items.MapPost("complete", async Task<Results<Ok<BulkView>, ProblemHttpResult>> (CompleteManyRequest request, Asking asking, BulkCommands acts, HttpContext http) =>
-            Fits(request.Items?.Count) ? TypedResults.Ok(await acts.CompleteAsync(asking.Viewer, request, http.IdempotencyOf(asking.Viewer), asking.Language)) : Problems.Of(BulkCommands.TooMany, http));
+            Fits(request.Items?.Count) ? TypedResults.Ok(await acts.CompleteAsync(asking.Viewer, request, http.IdempotencyOf(asking.Viewer), asking.Language)) : Problems.Of(BulkCommands.TooMany, http)).Describe("CompleteManyWorkItems", "Complete several work items");
         items.MapPost("claim", async Task<Results<Ok<BulkView>, ProblemHttpResult>> (ReleaseRequest request, Asking asking, BulkCommands acts, HttpContext http) =>
-            Fits(request.Items?.Count) ? TypedResults.Ok(await acts.ClaimAsync(asking.Viewer, request.Items!, http.IdempotencyOf(asking.Viewer), asking.Language)) : Problems.Of(BulkCommands.TooMany, http));
+            Fits(request.Items?.Count) ? TypedResults.Ok(await acts.ClaimAsync(asking.Viewer, request.Items!, http.IdempotencyOf(asking.Viewer), asking.Language)) : Problems.Of(BulkCommands.TooMany, http)).Describe("ClaimManyWorkItems", "Claim several work items");
         items.MapPost("release", async Task<Results<Ok<BulkView>, ProblemHttpResult>> (ReleaseRequest request, Asking asking, BulkCommands acts, HttpContext http) =>
-            Fits(request.Items?.Count) ? TypedResults.Ok(await acts.ReleaseAsync(asking.Viewer, request.Items!, http.IdempotencyOf(asking.Viewer), asking.Language)) : Problems.Of(BulkCommands.TooMany, http));
-        items.MapPost("hand-over", HandOver);
+            Fits(request.Items?.Count) ? TypedResults.Ok(await acts.ReleaseAsync(asking.Viewer, request.Items!, http.IdempotencyOf(asking.Viewer), asking.Language)) : Problems.Of(BulkCommands.TooMany, http)).Describe("ReleaseManyWorkItems", "Give several work items back");
+        items.MapPost("hand-over", HandOver).Describe("HandOverWorkItems", "Hand several work items to a colleague");
     }
 
     private static async Task<Results<Ok<BulkView>, ProblemHttpResult>> HandOver(HandOverRequest request, Asking asking, BulkCommands acts, AccountStore accounts, HttpContext http) =>

@@ -17,10 +17,10 @@ internal static class SuggestionEndpoints
     public static void MapSuggestions(this IEndpointRouteBuilder routes)
     {
         var suggestions = routes.MapGroup("/api/suggestions").RequireAuthorization(Policies.SignedIn).WithTags("Suggestions");
-        suggestions.MapGet("", async (string? cursor, Asking asking, SuggestedWork reads, HttpContext http) => TypedResults.Ok(await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: http.RequestAborted)));
-        suggestions.MapPost("{id:long}/open", Open);
+        suggestions.MapGet("", async (string? cursor, Asking asking, SuggestedWork reads, HttpContext http) => TypedResults.Ok(await reads.WaitingAsync(asking.Viewer, cursor, asking.Language, cancel: http.RequestAborted))).Describe("ListSuggestions", "Cases that are suggested to the caller");
+        suggestions.MapPost("{id:long}/open", Open).Describe("OpenSuggestion", "Open a suggested case");
         suggestions.MapPost("{id:long}/dismiss", async Task<Results<NoContent, ProblemHttpResult>> (long id, DismissRequest request, Asking asking, SuggestedWork acts, HttpContext http) =>
-            await acts.DismissAsync(asking.Viewer, id, request.Reason, http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent());
+            await acts.DismissAsync(asking.Viewer, id, request.Reason, http.RequestAborted) is { } refusal ? Problems.Of(refusal, http) : TypedResults.NoContent()).Describe("DismissSuggestion", "Dismiss a suggestion with a reason");
     }
 
     private static async Task<Results<Created<CaseView>, ProblemHttpResult>> Open(long id, Asking asking, SuggestedWork acts, CaseQueries reads, HttpContext http)

@@ -11,7 +11,6 @@ using Procedures.Api.Storage.Access;
 using Procedures.Api.Storage.Running;
 using Procedures.Api.Storage.WorkItems;
 using Procedures.Running;
-using Procedures.Steps;
 
 namespace Procedures.Api.Host.Endpoints.WorkItems;
 
@@ -60,25 +59,25 @@ internal static class WorkItemEndpoints
     public static void MapWorkItems(this IEndpointRouteBuilder routes)
     {
         var items = routes.MapGroup("/api/work-items").RequireAuthorization(Policies.SignedIn).WithTags("Work items");
-        items.MapGet("", Box);
+        items.MapGet("", Box).Describe("GetInbox", "One tab of the caller's inbox");
         // names are searched for by post, so that they stand in no address
-        items.MapPost("search", async (InboxQuery query, Asking asking, InboxQueries reads) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, query, asking.Language)));
+        items.MapPost("search", async (InboxQuery query, Asking asking, InboxQueries reads) => TypedResults.Ok(await reads.InboxAsync(asking.Viewer, query, asking.Language))).Describe("SearchInbox", "Search the caller's inbox");
         items.MapBulk();
-        items.MapGet("{id}", One);
-        items.MapPost("{id}/complete", Complete);
-        items.MapPut("{id}/draft", SaveDraft);
+        items.MapGet("{id}", One).Describe("GetWorkItem", "A work item with its form");
+        items.MapPost("{id}/complete", Complete).Describe("CompleteWorkItem", "Complete a work item");
+        items.MapPut("{id}/draft", SaveDraft).Describe("SaveDraft", "Save what is typed into a work item");
         items.MapPost("{id}/claim", (string id, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.ClaimAsync(viewer, key, idempotency)));
+            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.ClaimAsync(viewer, key, idempotency))).Describe("ClaimWorkItem", "Claim a work item");
         items.MapPost("{id}/release", (string id, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.ReleaseAsync(viewer, key, idempotency)));
+            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.ReleaseAsync(viewer, key, idempotency))).Describe("ReleaseWorkItem", "Give a claimed work item back");
         items.MapPost("{id}/take-back", (string id, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.TakeBackAsync(viewer, key, idempotency)));
+            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.TakeBackAsync(viewer, key, idempotency))).Describe("TakeBackWorkItem", "Take back one's own last completion");
         items.MapPost("{id}/void", (string id, VoidRequest request, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency)));
+            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.VoidPartAsync(viewer, key, request.Part, request.Reason, idempotency))).Describe("VoidPart", "Void a finished part of a step");
         items.MapPost("{id}/put-off", (string id, PutOffRequest request, Asking asking, WorkItemCommands acts, WorkItemQueries reads, CaseQueries cases, HttpContext http) =>
-            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.PutOffAsync(viewer, key, request, idempotency)));
-        items.MapGet("sheets/{sheet}", Sheet);
-        items.MapPost("{id}/delegate", Delegate);
+            Act(id, asking, reads, cases, http, (viewer, key, idempotency) => acts.PutOffAsync(viewer, key, request, idempotency))).Describe("PutOffWorkItem", "Put a row of a shared sheet off to another day");
+        items.MapGet("sheets/{sheet}", Sheet).Describe("GetSharedSheet", "A shared sheet with its rows");
+        items.MapPost("{id}/delegate", Delegate).Describe("DelegateWorkItem", "Lend a work item to a colleague");
     }
 
     /// <summary>A shared sheet with the rows that the viewer has; one without any is not there.</summary>
